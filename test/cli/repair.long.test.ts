@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { MessageId } from "@pulsewire/client";
+import { MessageId, PulsarClient } from "@pulsewire/client";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { runCli } from "../../packages/server/src/cli/cli-fixture.ts";
 import { filesBelow, fingerprint } from "../accidents/files.ts";
@@ -138,6 +138,35 @@ describe("check and repair", () => {
     expect(await read(3, data, { journalDirectory: flag[1] })).toEqual(TEXTS);
   });
 
+  it("leave swapped folders alone, and say where they belong", async () => {
+    await store(3, { crashed: true });
+    for (const [from, to] of [
+      [0, 9],
+      [1, 0],
+      [9, 1],
+    ])
+      renameSync(fileOf(from, ""), fileOf(to, ""));
+    const before = fingerprint(data);
+    expect(await runCli("repair", data, "--accept-loss")).toEqual([
+      1,
+      expect.stringContaining("bookies/0 belongs in bookies/1, bookies/1 belongs in bookies/0"),
+    ]);
+    expect(fingerprint(data)).toBe(before);
+  });
+
+  it("say that a loss can abort a transaction", async () => {
+    {
+      await using server = await start(1, data, { transactionCoordinatorEnabled: true });
+      await using client = new PulsarClient({ serviceUrl: server.cluster.serviceUrl });
+      await client.subscribe({ topic: TOPIC, subscription: "keep" });
+      const transaction = await client.newTransaction();
+      await client.send(TOPIC, TEXTS[7], { transaction });
+      await transaction.commit();
+    }
+    spoil(fileOf(0), 7);
+    expect(await runCli("check", data)).toEqual([4, expect.stringContaining("any transaction whose commit")]);
+  });
+
   it("ask for a backup if the metadata is damaged", async () => {
     await store(3);
     rmSync(join(data, "metadata/CURRENT"));
@@ -231,6 +260,41 @@ describe("a backup", () => {
     expect(await restore()).toEqual([0, expect.stringContaining(`${TOPIC} had lost data`)]);
     expect(await codeOf("repair", join(root, "restored"), "--accept-loss")).toBe(0);
     expect(await read(1, join(root, "restored"))).toEqual(ALL_BUT_7);
+  });
+
+  it("is not changed by a repair while files can still come back", async () => {
+    await store(1);
+    await backUp(1);
+    const backup = join(root, "backup");
+    renameSync(join(backup, "data/bookies"), join(root, "aside"));
+    expect(await codeOf("repair", backup)).toBe(4);
+    renameSync(join(root, "aside"), join(backup, "data/bookies"));
+    await restore();
+    expect(await read(1, join(root, "restored"))).toEqual(TEXTS);
+  });
+
+  it.each([
+    ["its list of files", (backup) => truncateSync(join(backup, "BACKUP"), 99)],
+    [
+      "a whole bookie",
+      (backup) => ["2", "2.end"].map((name) => rmSync(join(backup, "data/bookies", name), { recursive: true })),
+    ],
+  ])("gets %s back from a repair", async (_, accident) => {
+    await store(3);
+    await backUp(3);
+    const backup = join(root, "backup");
+    accident(backup);
+    expect([await codeOf("check", backup), await codeOf("repair", backup), (await restore())[0]]).toEqual([3, 0, 0]);
+    for (const bookie of [0, 1]) rmSync(fileOf(bookie, "", join(root, "restored")), { recursive: true });
+    expect(await read(3, join(root, "restored"))).toEqual(TEXTS);
+  });
+
+  it("tells the server's health about a loss", async () => {
+    await store(1);
+    spoil(fileOf(0), 7);
+    await using server = await start(1);
+    await expect(server.cluster.backUp(join(root, "backup"))).rejects.toMatchObject({ code: "Corrupt" });
+    await expect.poll(async () => (await runCli("health", "--admin-url", server.cluster.adminUrl))[1]).toContain(TOPIC);
   });
 
   it("can be restored after a repair of its own damage", async () => {

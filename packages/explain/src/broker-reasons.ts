@@ -97,7 +97,7 @@ export const unreadable: Rule = ({ cursor, internal, stats, later }) => {
     summary: `The broker cannot read the message ${position} from ${place}.`,
     remedy: isOffloaded
       ? "Check that the object storage is available, and that the broker has the right credentials."
-      : `Check that the bookies of ledger ${ledgerId} are running. If the message is lost for good, skip it.`,
+      : `Check that the bookies of ledger ${ledgerId} are running. If the message is lost for good, skip it. On Pulsewire, \`pulsewire health\` names the damage.`,
     evidence: { readPosition: position, pendingReadOps: cursor?.pendingReadOps ?? 0, offloaded: isOffloaded },
   };
 };

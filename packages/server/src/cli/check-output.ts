@@ -50,10 +50,10 @@ export async function findingsOf({ topics, files, lostMetadataChanges }: CheckRe
       "Damaged files:",
       files.map(({ path, problem }) => `${path}: ${problem}`),
     ),
-    ...listOf("Lost:", [...ofMetadata, ...topics.flatMap(({ topic, lost }) => linesOf(topic, lost))]),
+    ...listOf("Lost:", [...ofMetadata, ...topics.flatMap((topic) => linesOf(topic, topic.lost))]),
     ...listOf(
       "Given up:",
-      topics.flatMap(({ topic, givenUp }) => linesOf(topic, givenUp)),
+      topics.flatMap((topic) => linesOf(topic, topic.givenUp)),
     ),
   ];
 }
@@ -77,10 +77,13 @@ export function listOf(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [[title, ...lines.map((line) => `  ${printable(line)}`)].join("\n")];
 }
 
-function linesOf(topic: string, losses: readonly Loss[]): string[] {
+function linesOf({ topic, hasTransactions }: TopicReport, losses: readonly Loss[]): string[] {
   const lines = [...new Set(losses.map(describe))];
   const more = lines.splice(LOSSES_MAX).length;
   if (more > 0) lines.push(`${counted(more, "more range")}, which --json lists`);
+  if (hasTransactions && losses.some(({ of }) => of === "messages")) {
+    lines.push("possibly the messages of any transaction whose commit was among these");
+  }
   return lines.map((line) => `${topic}: ${line}`);
 }
 

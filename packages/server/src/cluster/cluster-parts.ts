@@ -408,10 +408,14 @@ function partsOf(base: Base, { nodes: bookies, unstarted }: StartedBookies): Par
   };
 }
 
-export async function backUp({ folder, log }: Pick<Base, "folder" | "log">, to: string): Promise<BackupReport> {
+export async function backUp(
+  { folder, log, damage }: Pick<Base, "folder" | "log" | "damage">,
+  to: string,
+): Promise<BackupReport> {
   if (typeof to !== "string" || to === "") throw new TypeError(`backUp needs the path of a folder, not ${String(to)}`);
   if (folder === undefined) throw new StorageError("Unreadable", "the cluster has no data directory to back up");
-  return folder.backUp(to).catch((error: Error) => {
+  const onLoss = (ledgerId: number): void => damage.suspect(ledgerId);
+  return folder.backUp(to, onLoss).catch((error: Error) => {
     log?.limited("error", "backup", `A backup failed: ${error.message}`);
     throw error;
   });

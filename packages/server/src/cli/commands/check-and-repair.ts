@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { CliParser, examples } from "@pulsewire/tools/cli-parser";
 import type { CliCommand } from "@pulsewire/tools/command";
@@ -6,6 +6,7 @@ import { printable } from "@pulsewire/tools/printable";
 import { formatJson } from "@pulsewire/tools/terminal/json";
 import { shellWord } from "@pulsewire/tools/terminal/shell-word";
 import { counted } from "@pulsewire/tools/terminal/units";
+import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { Command } from "commander";
 import { checkFolder, repairFolder } from "../../cluster/data-folder/check-and-repair.ts";
 import type { CheckReport, Status } from "../../cluster/data-folder/damage/check-report.ts";
@@ -37,6 +38,7 @@ export const repair: CliCommand = {
   parser: repairParser,
   async run(args, { clock }) {
     const input = inputOf(repairParser(), args);
+    requireOwner(input.path);
     const options = { ...input, clock, acceptLoss: input.acceptLoss === true };
     const { before, after } = await withProgressBar(clock, (onProgress) => repairFolder({ ...options, onProgress }));
     if (input.json) console.log(formatJson({ folder: input.path, ...after, before }));
@@ -44,6 +46,13 @@ export const repair: CliCommand = {
     return EXIT_CODES[after.status];
   },
 };
+
+/** The server could not open the files that root creates among those of its own user. */
+function requireOwner(path: string): void {
+  const metadata = join(path, "metadata");
+  const owner = process.getuid?.() === 0 && existsSync(metadata) ? statSync(metadata).uid : 0;
+  if (owner !== 0) throw new UsageError(`${printable(path)} belongs to the user ${owner}. Run the repair as that user`);
+}
 
 function inputOf(parser: Command, args: readonly string[]): Input {
   const command = parser.parse([...args], { from: "user" });

@@ -1,8 +1,10 @@
 import { createReadOnlyDisk, isFolder } from "@pulsewire/runtime/node";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
+import { VERSION } from "../../version.ts";
 import { completeBackup, tidyHealed } from "./backup/complete-backup.ts";
 import {
   DATA_FOLDER,
+  DamagedManifest,
   MANIFEST_FILE,
   type Manifest,
   mismatchesOf,
@@ -17,6 +19,9 @@ import { type Survey, type SurveyOptions, surveyDirectory } from "./damage/surve
 import { FORMAT_FILE, incompleteRestore, RESTORE_FILE } from "./data-format.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { withPath } from "./path-errors.ts";
+
+/** Stands for a list of files that is damaged. */
+const NO_MANIFEST: Manifest = { server: VERSION, cluster: "", timeMs: 0, files: [] };
 
 /** A data directory, and the list of its files if it is part of a backup. */
 interface Subject {
@@ -37,7 +42,9 @@ export function repairFolder(options: HealOptions): Promise<{ before: CheckRepor
   return whileLocked(options.path, async (subject) => {
     const { path, manifest } = subject;
     const { survey, report: before } = await examine(subject, options);
-    const needsConsent = before.lostMetadataChanges > 0 && !options.acceptLoss;
+    // A new list of a backup's files would leave out the missing ones, even if they come back.
+    const isFinal = before.lostMetadataChanges > 0 || (manifest !== undefined && before.status === "lost");
+    const needsConsent = isFinal && !options.acceptLoss;
     if (typeof survey === "string" || before.status === "whole" || needsConsent) return { before, after: before };
     for (const bookie of survey.bookies) await setAside(bookie, options.path);
     // A separate journal directory can still have the entries of a bookie whose folder was foreign.
@@ -63,7 +70,10 @@ async function examine(
     path: `${path}/${file}`,
     problem: "the file is missing, or has changed since the backup",
   }));
-  const survey = await surveyDirectory({ ...options, path });
+  if (manifest === NO_MANIFEST)
+    others.push({ path: `${options.path}/${MANIFEST_FILE}`, problem: "the file is damaged" });
+  const places = (manifest?.files ?? []).flatMap((file) => /^bookies\/(\d+)/.exec(file.path)?.[1] ?? []).map(Number);
+  const survey = await surveyDirectory({ ...options, path }, places);
   return { survey, report: reportOf(path, survey, others) };
 }
 
@@ -84,7 +94,9 @@ async function subjectOf(folder: string): Promise<Subject> {
     return { path: folder, manifest: undefined };
   }
   if (names.includes(MANIFEST_FILE) || names.includes(UNFINISHED_FILE)) {
-    const manifest = await readManifest(disk, folder);
+    const manifest = await readManifest(disk, folder).catch((error) =>
+      error instanceof DamagedManifest ? NO_MANIFEST : Promise.reject(error),
+    );
     await rejectLinks(
       folder,
       manifest.files.map(({ path }) => `${DATA_FOLDER}/${path}`),

@@ -9,7 +9,7 @@ import { isContent } from "../../folder-content.ts";
 import { type DiskMetadata, openDiskMetadata } from "../../metadata/disk-metadata-store.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
 import type { BackupReport } from "./backup/backup-report.ts";
-import { type BackupBookie, writeBackup } from "./backup/write-backup.ts";
+import { type BackupBookie, type BackupOptions, writeBackup } from "./backup/write-backup.ts";
 import { type BookieFolder, type BookieFolderOptions, COOKIE_FILE, openBookieFolder } from "./bookie-folder.ts";
 import { readPlaces, type StoredPlaces, writeMembers } from "./bookie-places.ts";
 import { type ClusterIdentity, ownersOf, readIdentity, writeIdentity } from "./cluster-identity.ts";
@@ -239,7 +239,7 @@ export class DataFolder {
    * Copies the data to an empty folder while the cluster is running. The copy contains everything that was confirmed
    * before the call. Rejects with a `StorageError`.
    */
-  async backUp(to: string): Promise<BackupReport> {
+  async backUp(to: string, onLoss: BackupOptions["onLoss"]): Promise<BackupReport> {
     if (isInside(to, this.#options.path)) {
       throw new StorageError("Foreign", `${to} is inside the data directory. Choose another folder for the backup`);
     }
@@ -247,7 +247,7 @@ export class DataFolder {
       throw new StorageError("Foreign", `${to} is inside the journal directory. Choose another folder for the backup`);
     }
     if (this.#backup !== undefined) throw new StorageError("InUse", "another backup is still running. Try again later");
-    this.#backup = this.#writeBackup(to);
+    this.#backup = this.#writeBackup(to, onLoss);
     try {
       return await this.#backup;
     } finally {
@@ -255,13 +255,13 @@ export class DataFolder {
     }
   }
 
-  async #writeBackup(to: string): Promise<BackupReport> {
+  async #writeBackup(to: string, onLoss: BackupOptions["onLoss"]): Promise<BackupReport> {
     const { path: from, clusterName: cluster, clock } = this.#options;
     const bookies = (): BackupBookie[] =>
       [...this.#storages].map(([place, opened]) => ({ place, ...opened })).sort((a, b) => a.place - b.place);
     const { signal } = this.#closing;
     return writeBackup(
-      { from, to, cluster, clock, metadata: this.metadata, unopened: [...this.#unopened], signal },
+      { from, to, cluster, clock, metadata: this.metadata, unopened: [...this.#unopened], onLoss, signal },
       bookies,
     );
   }

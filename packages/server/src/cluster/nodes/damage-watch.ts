@@ -64,6 +64,12 @@ export class DamageWatch implements LossPolicy, Inspector, Disposable {
     this.look();
   }
 
+  /** Judges a ledger in which a backup has found a loss. */
+  suspect(ledgerId: number): void {
+    this.#suspects.add(ledgerId);
+    this.look();
+  }
+
   /** Takes the survey of a whole ledger. */
   add(survey: LedgerSurvey): void {
     this.#losses.set(survey.ledgerId, survey);

@@ -252,7 +252,7 @@ describe("a damaged backup", () => {
   it("is rejected if its list of files is damaged or was written by a newer version", async () => {
     const list = join(backup, "BACKUP");
     expect(await damaged(() => truncateSync(list, 100))).toMatchObject({
-      message: `Corrupt: ${list} is damaged. Use another backup`,
+      message: `Corrupt: ${list} is damaged. Use another backup, or run \`pulsewire check\` on this one`,
     });
     writeFileSync(list, "pulsewire-backup 2 0\n");
     await expect(restoreBackup({ from: backup, to: restored, clock, random })).rejects.toMatchObject({

@@ -39,6 +39,9 @@ export interface Manifest {
   readonly damagedTopics?: readonly string[];
 }
 
+/** Thrown for a list with a wrong checksum. The backup was complete, so a repair can write the list again. */
+export class DamagedManifest extends StorageError {}
+
 /** Writes the list that completes a backup. */
 export async function writeManifest(disk: Disk, manifest: Manifest): Promise<void> {
   const body = new TextEncoder().encode(JSON.stringify(manifest));
@@ -79,7 +82,10 @@ export async function readManifest(disk: Disk, path: string): Promise<Manifest> 
     }
     const body = bytes.subarray(end + 1);
     if (format !== FORMAT || Number(checksum) !== crc32c(body)) {
-      throw new StorageError("Corrupt", `${path}/${MANIFEST_FILE} is damaged. Use another backup`);
+      throw new DamagedManifest(
+        "Corrupt",
+        `${path}/${MANIFEST_FILE} is damaged. Use another backup, or run \`pulsewire check\` on this one`,
+      );
     }
     const manifest = JSON.parse(new TextDecoder().decode(body)) as Manifest;
     const foreign = manifest.files.find((listed) => !PATHS.test(listed.path));

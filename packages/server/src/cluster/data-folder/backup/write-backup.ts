@@ -43,6 +43,8 @@ export interface BackupOptions {
   readonly bookies: readonly BackupBookie[];
   /** The numbers of the bookies that could not start. They get their entries from the others. */
   readonly unopened: readonly number[];
+  /** Called for each ledger that has lost entries. */
+  readonly onLoss: (ledgerId: number) => void;
   /** Ends the backup with the reason of the signal. */
   readonly signal: AbortSignal;
 }
@@ -112,11 +114,15 @@ async function copyCluster(options: BackupOptions, target: Disk): Promise<Manife
 }
 
 /** Reads the copied entries, and replaces damaged ones with intact copies. Returns what it has found. */
-async function checkAndHeal({ to, clock, signal }: BackupOptions, places: readonly number[]): Promise<CheckReport> {
+async function checkAndHeal(
+  { to, clock, onLoss, signal }: BackupOptions,
+  places: readonly number[],
+): Promise<CheckReport> {
   const path = `${to}/${DATA_FOLDER}`;
   const options = { path, clock, scratchFolder: to, onProgress: (): void => signal.throwIfAborted() };
   const survey = await surveyDirectory(options);
   if (typeof survey === "string") throw new StorageError("Corrupt", `cannot back up the metadata: ${survey}`);
+  for (const { ledgerId, isLost } of survey.ledgers) if (isLost) onLoss(ledgerId);
   const report = reportOf(path, survey);
   if (report.status !== "whole") {
     await healDirectory(survey, { ...options, acceptLoss: false });

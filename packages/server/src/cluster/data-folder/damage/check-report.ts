@@ -26,6 +26,8 @@ export interface TopicReport {
   intactEntries: number;
   /** The entries that have lost a copy and have another one, including those with acknowledgements. */
   healableEntries: number;
+  /** Set if a lost entry can be the commit of a transaction, whose other messages then count as aborted. */
+  hasTransactions?: true;
   readonly lost: Loss[];
   /** The losses that have been accepted. */
   readonly givenUp: Loss[];
@@ -58,7 +60,7 @@ export function reportOf(path: string, survey: Survey | string, others: readonly
     for (const [file, problem] of bookie.problems) problems.set(pathOf(bookie, file), problem);
   }
   const files = Array.from(problems, ([file, problem]) => ({ path: file, problem }));
-  const topics = topicsOf(survey.ledgers);
+  const topics = topicsOf(survey);
   const lostMetadataChanges = survey.cluster.missingChanges;
   const has = (status: Status): boolean => topics.some((topic) => topic.status === status);
   const status = statusOf(lostMetadataChanges > 0 || has("lost"), files.length > 0 || has("healable"));
@@ -70,7 +72,7 @@ function statusOf(isLost: boolean, isDamaged: boolean): Status {
   return isDamaged ? "healable" : "whole";
 }
 
-function topicsOf(ledgers: readonly JudgedLedger[]): TopicReport[] {
+function topicsOf({ ledgers, cluster }: Survey): TopicReport[] {
   const topics = new Map<string, TopicReport>();
   for (const ledger of ledgers) {
     const origin = originOf(ledger.metadata.properties);
@@ -79,6 +81,7 @@ function topicsOf(ledgers: readonly JudgedLedger[]): TopicReport[] {
     const empty: TopicReport = { topic, status: "whole", intactEntries: 0, healableEntries: 0, lost: [], givenUp: [] };
     const report = topics.get(topic) ?? empty;
     topics.set(topic, report);
+    if (cluster.transactional.has(origin.ledgerName)) report.hasTransactions = true;
     addLedger(report, ledger, origin.cursorName);
   }
   return [...topics.values()].sort((a, b) => (a.topic < b.topic ? -1 : 1));

@@ -1,5 +1,6 @@
 import { createFolder, createNodeDisk, createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { copyBytes } from "../../../bookkeeper/bookie/copy-bytes.ts";
+import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import { isContent } from "../../../folder-content.ts";
 import { COOKIE_FILE } from "../bookie-folder.ts";
 import { INDEX_FOLDER } from "../bookie-index.ts";
@@ -14,7 +15,13 @@ export const ASIDE_FOLDER = "damaged";
  */
 export async function setAside(bookie: StoredBookie, root: string): Promise<void> {
   const folder = `${ASIDE_FOLDER}/bookie-${bookie.place}`;
-  if (bookie.isForeign) await moveFolder(bookie, root, folder);
+  if (bookie.isForeign) {
+    await moveFolder(bookie, root, folder).catch((error) => {
+      if (error.code !== "EXDEV") throw error;
+      const what = `${pathOf(bookie, "")} is a volume with the files of another bookie or cluster`;
+      throw new StorageError("Foreign", `${what}. Mount the right one or an empty one, and run this command again`);
+    });
+  }
   for (const file of bookie.problems.keys()) {
     // An index has nothing that the entry logs lack.
     if (file !== "" && file !== INDEX_FOLDER) await saveFile(bookie, file, root, folder);

@@ -3,7 +3,10 @@ import { createReadOnlyDisk, createTemporaryFolder } from "@pulsewire/runtime/no
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import type { LedgerMetadata } from "../../../bookkeeper/client/ledger-metadata.ts";
 import { LedgerMetadataStore } from "../../../bookkeeper/client/ledger-metadata-store.ts";
+import { TRANSACTION_CURSOR } from "../../../broker/features/transactions/buffer-snapshots.ts";
+import { cursorKey } from "../../../managed-ledger/cursor/cursor-store.ts";
 import { type LedgerUse, ledgerUses } from "../../../managed-ledger/ledger-lists.ts";
+import { originOf } from "../../../managed-ledger/ledger-properties.ts";
 import { openDiskMetadata, type RestoredMetadata } from "../../../metadata/disk-metadata-store.ts";
 import { MetadataError } from "../../../metadata/index.ts";
 import { checkLevelLogs } from "../../../metadata/level-log-check.ts";
@@ -18,6 +21,8 @@ export interface StoredCluster {
   readonly ledgers: ReadonlyMap<number, LedgerMetadata>;
   /** The ledgers that topics need. */
   readonly uses: ReadonlyMap<number, LedgerUse>;
+  /** The managed ledgers whose topics have used transactions. */
+  readonly transactional: ReadonlySet<string>;
   /** How many of the latest writes the metadata lacks. */
   readonly missingChanges: number;
 }
@@ -44,7 +49,17 @@ export async function readCluster(
       const store = new LedgerMetadataStore(session);
       const ledgers = new Map<number, LedgerMetadata>();
       for (const id of await store.list()) ledgers.set(id, (await store.read(id)).metadata);
-      return { identity: await readIdentity(session), ledgers, uses: await ledgerUses(session), missingChanges };
+      const transactional = new Set<string>();
+      for (const name of new Set(Array.from(ledgers.values(), ({ properties }) => originOf(properties)?.ledgerName))) {
+        if (name !== undefined && (await session.exists(cursorKey(name, TRANSACTION_CURSOR)))) transactional.add(name);
+      }
+      return {
+        transactional,
+        identity: await readIdentity(session),
+        ledgers,
+        uses: await ledgerUses(session),
+        missingChanges,
+      };
     } finally {
       await session.close();
       await metadata.close();

@@ -1,5 +1,6 @@
 import type { Clock } from "@pulsewire/runtime";
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
+import { readCookie } from "../../../bookkeeper/bookie/disk/cookie.ts";
 import { JOURNAL_FOLDER } from "../../../bookkeeper/bookie/journal/journal-file.ts";
 import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import type { LedgerMetadata } from "../../../bookkeeper/client/ledger-metadata.ts";
@@ -8,11 +9,12 @@ import { bookieNodeId } from "../../../bookkeeper/wire/bookie-id.ts";
 import { type EntryRanges, unionOf, within } from "../../../bookkeeper/wire/entry-ranges.ts";
 import type { LedgerCopy } from "../../../bookkeeper/wire/ledger-copy.ts";
 import { type LedgerUse, lacksNeededEntries } from "../../../managed-ledger/ledger-lists.ts";
+import { COOKIE_FILE } from "../bookie-folder.ts";
 import { readPlaces } from "../bookie-places.ts";
 import { FORMAT_FILE, readClusterName } from "../data-format.ts";
 import { checkJournalsUnused } from "../journal-directory.ts";
 import { findJournals, OWNER } from "../journal-location.ts";
-import { readBookie, type StoredBookie } from "./stored-bookie.ts";
+import { diskOf, readBookie, type StoredBookie } from "./stored-bookie.ts";
 import { readCluster, type StoredCluster } from "./stored-cluster.ts";
 
 export interface SurveyOptions {
@@ -51,13 +53,20 @@ export interface Survey {
 
 const NO_COPY: LedgerCopy = { intact: [], damaged: [], isInLimbo: false, lac: -1 };
 
-/** Reads a data directory, and changes nothing. Returns the reason if its metadata is unusable. */
-export async function surveyDirectory(options: SurveyOptions): Promise<Survey | string> {
+/**
+ * Reads a data directory, and changes nothing. Returns the reason if its metadata is unusable.
+ * @param places The numbers of bookies that it must have, even if they have left no trace.
+ */
+export async function surveyDirectory(
+  options: SurveyOptions,
+  places: readonly number[] = [],
+): Promise<Survey | string> {
   const { path: root, onProgress } = options;
   const disk = createReadOnlyDisk(root);
   const name = await readClusterName(disk, root);
   const journalRoot = name === undefined ? root : await journalRootOf(options, name);
-  const { members, withData } = await readPlaces(disk, createReadOnlyDisk(journalRoot));
+  const { members: found, withData } = await readPlaces(disk, createReadOnlyDisk(journalRoot));
+  const members = [...new Set([...found, ...places])].sort((a, b) => a - b);
   const cluster = await readCluster(root, members, options);
   if (typeof cluster === "string") return cluster;
   if (cluster.identity.instance === "" && withData.length > 0) return "the metadata is missing";
@@ -68,18 +77,19 @@ export async function surveyDirectory(options: SurveyOptions): Promise<Survey | 
     if (cluster.identity.name === "" || journals.flat().length === 0) return `${FORMAT_FILE} is missing or damaged`;
   }
   const bookies: StoredBookie[] = [];
-  for (const place of [...members].sort((a, b) => a - b)) {
+  for (const place of members) {
     const report = (fraction: number): void => onProgress?.("Checking", (bookies.length + fraction) / members.length);
     const bookie = { id: bookieNodeId(place), place, root, journalRoot };
     bookies.push(await readBookie(bookie, cluster, { ...options, onProgress: report }));
   }
+  const ledgers = Array.from(cluster.ledgers, ([id, metadata]) => judge(id, metadata, cluster.uses.get(id), bookies));
+  if (ledgers.some(({ isLost }) => isLost)) await rejectMisplaced(cluster, bookies);
   if (withData.length > 0 && bookies.every(({ isForeign, place }) => isForeign || !withData.includes(place))) {
     return "the metadata and the bookies belong to different clusters";
   }
   if (cluster.missingChanges > 0 && hasNewerLedgers(cluster, bookies)) {
     return `the metadata lacks its last ${cluster.missingChanges} changes, and with them the topics of stored messages`;
   }
-  const ledgers = Array.from(cluster.ledgers, ([id, metadata]) => judge(id, metadata, cluster.uses.get(id), bookies));
   for (const ledger of ledgers) noteDamagedLogs(ledger, bookies);
   return { cluster, lacksFormat, bookies, ledgers };
 }
@@ -93,6 +103,18 @@ async function journalRootOf({ path, journalDirectory }: SurveyOptions, clusterN
     `the journals of ${path} are not in ${record.journal}. Mount that folder, or pass --journal-directory. ` +
       `If they are lost, create the empty file ${record.journal}/${OWNER}${record.journalId}, and run this command again`,
   );
+}
+
+/** Rejects if a bookie lacks its folder because another one has it. What seems lost is then probably in there. */
+async function rejectMisplaced({ identity }: StoredCluster, bookies: readonly StoredBookie[]): Promise<void> {
+  const moves: string[] = [];
+  for (const holder of bookies.filter(({ isForeign }) => isForeign)) {
+    const cookie = await readCookie(diskOf(holder, createReadOnlyDisk), COOKIE_FILE, "");
+    const owner = bookies.find(({ id }) => id === cookie?.bookie && identity.instance === cookie.instance);
+    if (owner?.problems.has("")) moves.push(`bookies/${holder.place} belongs in bookies/${owner.place}`);
+  }
+  if (moves.length === 0) return;
+  throw new StorageError("Foreign", `${moves.join(", ")}. Move or mount each folder there, and run this command again`);
 }
 
 /** Returns whether the bookies have entries that a start with older metadata would delete. */
