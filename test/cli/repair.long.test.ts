@@ -13,7 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { runCli } from "../../packages/server/src/cli/cli-fixture.ts";
 import { filesBelow, fingerprint } from "../accidents/files.ts";
 import { copyAsCrashed, serve } from "../accidents/history.ts";
@@ -167,6 +167,38 @@ describe("check and repair", () => {
     expect(await runCli("check", data)).toEqual([4, expect.stringContaining("any transaction whose commit")]);
   });
 
+  it("make deletion wait after giving up a change of the metadata, which can be a retention policy", async () => {
+    {
+      await using server = await start(1, `${data}-live`);
+      await server.client.send(TOPIC, "kept by a policy");
+      await runCli(
+        "admin",
+        "--admin-url",
+        server.cluster.adminUrl,
+        ..."namespaces set-retention public/default -t -1 -s -1".split(" "),
+      );
+      await copyAsCrashed(`${data}-live`, data);
+    }
+    const log = join(
+      data,
+      filesBelow(data).find((name) => /^metadata.*\.log$/.test(name)),
+    );
+    truncateSync(log, readFileSync(log).lastIndexOf("retention"));
+    expect([await codeOf("repair", data), await codeOf("repair", data, "--accept-loss")]).toEqual([4, 0]);
+    using warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+    await using _server = await start(1);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining(`Would delete from ${TOPIC}`));
+  });
+
+  it("do not advise a copy to claim the journals of its original", async () => {
+    const settings = { journalDirectory: join(root, "fast") };
+    await store(1, { settings });
+    cpSync(data, join(root, "copy"), { recursive: true });
+    await read(1, data, settings);
+    const [code, text] = await runCli("check", join(root, "copy"));
+    expect([code, text.includes("create the empty file")]).toEqual([1, false]);
+  });
+
   it("ask for a backup if the metadata is damaged", async () => {
     await store(3);
     rmSync(join(data, "metadata/CURRENT"));
@@ -274,6 +306,7 @@ describe("a backup", () => {
   });
 
   it.each([
+    ["FORMAT", (backup) => rmSync(join(backup, "data/FORMAT"))],
     ["its list of files", (backup) => truncateSync(join(backup, "BACKUP"), 99)],
     [
       "a whole bookie",

@@ -71,6 +71,8 @@ export class BookieDisk {
       disk: simulation.diskOf(id),
       clock,
       index: level,
+      owner: id,
+      logOwner: id,
       settings: BOOKIE_SETTINGS,
       ...(lostLedgers === undefined ? {} : { lostLedgers }),
       onDamage,

@@ -414,8 +414,11 @@ export async function backUp(
 ): Promise<BackupReport> {
   if (typeof to !== "string" || to === "") throw new TypeError(`backUp needs the path of a folder, not ${String(to)}`);
   if (folder === undefined) throw new StorageError("Unreadable", "the cluster has no data directory to back up");
-  const onLoss = (ledgerId: number): void => damage.suspect(ledgerId);
-  return folder.backUp(to, onLoss).catch((error: Error) => {
+  const onDamage = (lostLedgerIds: readonly number[]): void => {
+    log?.write("warn", "A backup found damage in the data directory. Stop the server, and run `pulsewire check` on it");
+    for (const ledgerId of lostLedgerIds) damage.suspect(ledgerId);
+  };
+  return folder.backUp(to, onDamage).catch((error: Error) => {
     log?.limited("error", "backup", `A backup failed: ${error.message}`);
     throw error;
   });

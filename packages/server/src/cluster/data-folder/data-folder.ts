@@ -239,7 +239,7 @@ export class DataFolder {
    * Copies the data to an empty folder while the cluster is running. The copy contains everything that was confirmed
    * before the call. Rejects with a `StorageError`.
    */
-  async backUp(to: string, onLoss: BackupOptions["onLoss"]): Promise<BackupReport> {
+  async backUp(to: string, onDamage: BackupOptions["onDamage"]): Promise<BackupReport> {
     if (isInside(to, this.#options.path)) {
       throw new StorageError("Foreign", `${to} is inside the data directory. Choose another folder for the backup`);
     }
@@ -247,7 +247,7 @@ export class DataFolder {
       throw new StorageError("Foreign", `${to} is inside the journal directory. Choose another folder for the backup`);
     }
     if (this.#backup !== undefined) throw new StorageError("InUse", "another backup is still running. Try again later");
-    this.#backup = this.#writeBackup(to, onLoss);
+    this.#backup = this.#writeBackup(to, onDamage);
     try {
       return await this.#backup;
     } finally {
@@ -255,13 +255,13 @@ export class DataFolder {
     }
   }
 
-  async #writeBackup(to: string, onLoss: BackupOptions["onLoss"]): Promise<BackupReport> {
+  async #writeBackup(to: string, onDamage: BackupOptions["onDamage"]): Promise<BackupReport> {
     const { path: from, clusterName: cluster, clock } = this.#options;
     const bookies = (): BackupBookie[] =>
       [...this.#storages].map(([place, opened]) => ({ place, ...opened })).sort((a, b) => a.place - b.place);
     const { signal } = this.#closing;
     return writeBackup(
-      { from, to, cluster, clock, metadata: this.metadata, unopened: [...this.#unopened], onLoss, signal },
+      { from, to, cluster, clock, metadata: this.metadata, unopened: [...this.#unopened], onDamage, signal },
       bookies,
     );
   }

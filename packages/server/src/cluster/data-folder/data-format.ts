@@ -2,6 +2,7 @@ import type { Disk } from "@pulsewire/runtime";
 import { type Cookie, claimFolder, readCookie, writeCookie } from "../../bookkeeper/bookie/disk/cookie.ts";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { VERSION } from "../../version.ts";
+import { MANIFEST_FILE } from "./backup/manifest.ts";
 
 const FORMAT = "pulsewire-data";
 /** The file that identifies a data directory. */
@@ -83,6 +84,12 @@ export async function openDataFormat(disk: Disk, path: string, cluster: string):
   const current = currentFormat(cluster);
   const stored = (await readCookie(disk, FORMAT_FILE, path)) as StoredFormat | undefined;
   if (stored === undefined) {
+    if ((await disk.list("")).includes(MANIFEST_FILE)) {
+      throw new StorageError(
+        "Foreign",
+        `${path} is a backup. Create a data directory from it with \`pulsewire restore\``,
+      );
+    }
     await claimFolder(disk, FORMAT_FILE, current, path);
     return { upgrade: async () => undefined };
   }

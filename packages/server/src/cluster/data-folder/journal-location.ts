@@ -100,15 +100,18 @@ async function isBelow(path: string, folder: string): Promise<boolean> {
 /** Same as `findJournals`, but also rejects if the journals or the setting are missing. */
 export async function requireJournals(choice: JournalChoice): Promise<JournalLocation> {
   const location = await findJournals(choice);
-  const { journal, journalId } = location.record;
+  const { journal } = location.record;
   if (journal === undefined) return location;
   const directory = absolutePath(`${journal}/..`);
   if (location.current === undefined) {
+    const marker = await missingMarker(location.record);
     throw new StorageError(
       "Unreadable",
       `the journal directory ${directory} is missing, or lacks the journals of ${choice.path}. ` +
-        "Mount it, or set journalDirectory to its new path. If it is lost, restore a backup. " +
-        `If the server has stopped cleanly, you can create the empty file ${journal}/${OWNER}${journalId} instead`,
+        "Mount it, or set journalDirectory to its new path. If it is lost, restore a backup" +
+        (marker === undefined
+          ? ""
+          : `. If the server has stopped cleanly, you can create the empty file ${marker} instead`),
     );
   }
   if (choice.journalDirectory !== undefined) return location;
@@ -117,6 +120,12 @@ export async function requireJournals(choice: JournalChoice): Promise<JournalLoc
     `${choice.path} has its journals in a separate directory. Set journalDirectory=${directory}, ` +
       `or move them back with journalDirectory=${choice.path}`,
   );
+}
+
+/** Returns the file that would declare lost journals as empty, or `undefined` if their folder has another owner. */
+export async function missingMarker({ journal = "", journalId }: JournalRecord): Promise<string | undefined> {
+  const names = await createReadOnlyDisk(journal).list("");
+  return names.some((name) => name.startsWith(OWNER)) ? undefined : `${journal}/${OWNER}${journalId}`;
 }
 
 async function wantedFolder({ path, clusterName, journalDirectory }: JournalChoice): Promise<OwnedFolder | undefined> {

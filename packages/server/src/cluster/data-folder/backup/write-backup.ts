@@ -43,8 +43,8 @@ export interface BackupOptions {
   readonly bookies: readonly BackupBookie[];
   /** The numbers of the bookies that could not start. They get their entries from the others. */
   readonly unopened: readonly number[];
-  /** Called for each ledger that has lost entries. */
-  readonly onLoss: (ledgerId: number) => void;
+  /** Called if the data is damaged, with the ledgers that other copies cannot heal. */
+  readonly onDamage: (lostLedgerIds: readonly number[]) => void;
   /** Ends the backup with the reason of the signal. */
   readonly signal: AbortSignal;
 }
@@ -115,16 +115,16 @@ async function copyCluster(options: BackupOptions, target: Disk): Promise<Manife
 
 /** Reads the copied entries, and replaces damaged ones with intact copies. Returns what it has found. */
 async function checkAndHeal(
-  { to, clock, onLoss, signal }: BackupOptions,
+  { to, clock, onDamage, signal }: BackupOptions,
   places: readonly number[],
 ): Promise<CheckReport> {
   const path = `${to}/${DATA_FOLDER}`;
   const options = { path, clock, scratchFolder: to, onProgress: (): void => signal.throwIfAborted() };
   const survey = await surveyDirectory(options);
   if (typeof survey === "string") throw new StorageError("Corrupt", `cannot back up the metadata: ${survey}`);
-  for (const { ledgerId, isLost } of survey.ledgers) if (isLost) onLoss(ledgerId);
   const report = reportOf(path, survey);
   if (report.status !== "whole") {
+    onDamage(survey.ledgers.filter(({ isLost }) => isLost).map(({ ledgerId }) => ledgerId));
     await healDirectory(survey, { ...options, acceptLoss: false });
     await tidyHealed(path, places, clock);
   }

@@ -9,6 +9,7 @@ import { bookiesIn } from "../../../bookkeeper/recovery/ledger-bookies.ts";
 import { countOf, idsOf, includesId } from "../../../bookkeeper/wire/entry-ranges.ts";
 import type { LedgerEntry } from "../../../bookkeeper/wire/ledger-entry.ts";
 import { openDiskMetadata, type RestoredMetadata } from "../../../metadata/disk-metadata-store.ts";
+import { DELETION_KEY } from "../../deletion/deletion-hold.ts";
 import { COOKIE_FILE } from "../bookie-folder.ts";
 import { openIndex } from "../bookie-index.ts";
 import { writeIdentity } from "../cluster-identity.ts";
@@ -74,6 +75,8 @@ async function openMetadata(
   const level = await openLevel<string>(`${path}/metadata`, "utf8");
   const metadata = await openDiskMetadata({ clock, level, check, onWritten: (revision) => end.written(revision) });
   const session = metadata.session();
+  // A lost change can be a policy that keeps messages. Without this record, the next start waits before it deletes.
+  if (cluster.missingChanges > 0 && (await session.exists(DELETION_KEY))) await session.delete(DELETION_KEY);
   await writeIdentity(session, cluster.identity);
   const dispose = async (): Promise<void> => {
     await session.close();

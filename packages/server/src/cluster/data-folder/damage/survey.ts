@@ -13,7 +13,7 @@ import { COOKIE_FILE } from "../bookie-folder.ts";
 import { readPlaces } from "../bookie-places.ts";
 import { FORMAT_FILE, readClusterName } from "../data-format.ts";
 import { checkJournalsUnused } from "../journal-directory.ts";
-import { findJournals, OWNER } from "../journal-location.ts";
+import { findJournals, missingMarker } from "../journal-location.ts";
 import { diskOf, readBookie, type StoredBookie } from "./stored-bookie.ts";
 import { readCluster, type StoredCluster } from "./stored-cluster.ts";
 
@@ -55,7 +55,7 @@ const NO_COPY: LedgerCopy = { intact: [], damaged: [], isInLimbo: false, lac: -1
 
 /**
  * Reads a data directory, and changes nothing. Returns the reason if its metadata is unusable.
- * @param places The numbers of bookies that it must have, even if they have left no trace.
+ * @param places For a backup: the numbers of the bookies in its list of files.
  */
 export async function surveyDirectory(
   options: SurveyOptions,
@@ -74,7 +74,8 @@ export async function surveyDirectory(
   if (lacksFormat) {
     const journals = await Promise.all(withData.map((place) => disk.list(`bookies/${place}/${JOURNAL_FOLDER}`)));
     // Only that file names a separate journal directory.
-    if (cluster.identity.name === "" || journals.flat().length === 0) return `${FORMAT_FILE} is missing or damaged`;
+    const mayHaveOne = places.length === 0 && journals.flat().length === 0;
+    if (cluster.identity.name === "" || mayHaveOne) return `${FORMAT_FILE} is missing or damaged`;
   }
   const bookies: StoredBookie[] = [];
   for (const place of members) {
@@ -98,10 +99,13 @@ async function journalRootOf({ path, journalDirectory }: SurveyOptions, clusterN
   const { record, current } = await findJournals({ path, clusterName, journalDirectory });
   if (record.journal === undefined) return path;
   if (current !== undefined) return checkJournalsUnused(current.path).then(() => current.path);
+  const marker = await missingMarker(record);
   throw new StorageError(
     "Unreadable",
     `the journals of ${path} are not in ${record.journal}. Mount that folder, or pass --journal-directory. ` +
-      `If they are lost, create the empty file ${record.journal}/${OWNER}${record.journalId}, and run this command again`,
+      (marker === undefined
+        ? "The journals there belong to another data directory, or to an older or newer copy of this one"
+        : `If they are lost, create the empty file ${marker}, and run this command again`),
   );
 }
 
