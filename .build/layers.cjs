@@ -79,8 +79,9 @@ module.exports = {
     ".",
     "faults monitoring",
     "nodes",
-    "deletion options policy-events tiered-storage",
+    "options policy-events tiered-storage",
     "data-folder seed snapshot",
+    "deletion",
   ],
   "packages/server/src/admin": [
     "tenants",

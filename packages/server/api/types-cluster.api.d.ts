@@ -758,6 +758,8 @@ interface BrokerSettings extends AccessSettings, EntrySettings, DeliverySettings
     metadataStoreSessionTimeoutMillis: number;
     zooKeeperSessionTimeoutMillis: number;
     managedLedgerCacheSizeMB: number;
+    autoSkipNonRecoverableData: boolean;
+    managedLedgerForceRecovery: boolean;
     managedLedgerMaxEntriesPerLedger: number;
     managedLedgerMaxSizePerLedgerMbytes: number;
     managedLedgerMinLedgerRolloverTimeMinutes: number;
