@@ -137,7 +137,7 @@ async function repair(path: string, report: CheckReport, random: Random) {
 }
 
 /** Checks that exactly the reported messages are missing, and that each topic takes and delivers a new one. */
-async function compare(path: string, shape, { history, owed }, { topics }: CheckReport) {
+async function compare(path: string, shape, { history, owed }, { topics, lostMetadataChanges }: CheckReport) {
   await using server = await serve(path, shape);
   const { client } = server;
   for (const topic of TOPICS) {
@@ -148,9 +148,15 @@ async function compare(path: string, shape, { history, owed }, { topics }: Check
           loss.ledgerId === ledgerId && loss.firstEntryId <= entryId && entryId <= (loss.lastEntryId ?? entryId),
       );
     const read = await readAll(client, topic);
+    // Lost changes of the metadata cover the ledgers after the last one that it knows.
+    const known = [
+      ...losses.filter(({ of }) => of === "messages"),
+      ...history.confirmed.filter(({ text }) => read.includes(text)),
+    ];
+    const isUnlisted = ({ ledgerId }) => lostMetadataChanges > 0 && known.every((other) => other.ledgerId < ledgerId);
     // A copy of a running server may or may not have the messages that were sent meanwhile.
     const expected = history.confirmed
-      .filter((message) => message.topic === topic && !isReported(message))
+      .filter((message) => message.topic === topic && !isReported(message) && !isUnlisted(message))
       .filter((message) => owed.includes(message) || read.includes(message.text))
       .map(({ text }) => text);
     assert.deepEqual(read, expected, `${topic} has ${read.length} messages, not the expected ${expected.length}`);

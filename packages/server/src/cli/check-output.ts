@@ -59,7 +59,7 @@ export async function findingsOf({ topics, files, lostMetadataChanges }: CheckRe
 }
 
 export function lostChanges(count: number): string {
-  return `the last ${counted(count, "change")} to topics, subscriptions and policies`;
+  return `the last ${counted(count, "change")} to topics, subscriptions and policies, and the messages of any ledger that began then`;
 }
 
 /** Returns the result in a sentence, and what to do next. */

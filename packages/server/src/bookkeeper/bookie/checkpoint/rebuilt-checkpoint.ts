@@ -3,10 +3,17 @@ import type { EntryLogSnapshot } from "../entry-log/entry-log.ts";
 import { entryLogPath, listEntryLogs } from "../entry-log/entry-log.ts";
 import { scanEntryLog } from "../entry-log/open-entry-log.ts";
 import { fileBytesOf } from "../file-size.ts";
-import { listJournalFiles } from "../journal/journal-file.ts";
+import { JOURNAL_HEADER_BYTES, listJournalFiles } from "../journal/journal-file.ts";
 import type { LostLedgers } from "../ledgers/deleted-ledgers.ts";
-import { forgottenUpTo, type LedgerSnapshot, LedgerTable, limboLedger, lostLedger } from "../ledgers/ledger-table.ts";
-import type { Checkpoint } from "./checkpoint.ts";
+import {
+  forgottenUpTo,
+  type LedgerSnapshot,
+  type LedgerState,
+  LedgerTable,
+  limboLedger,
+  lostLedger,
+} from "../ledgers/ledger-table.ts";
+import type { AwaitedFiles, Checkpoint } from "./checkpoint.ts";
 
 /**
  * Added to the index's sequence to get the sequence of the new checkpoint. The index then does not match the checkpoint
@@ -20,8 +27,14 @@ const BEYOND_THE_INDEX = 2;
  * and earlier losses.
  * @param known The sequence of the last checkpoint that the index contains.
  * @param before The ledgers that this bookie stores according to the metadata.
+ * @param outdated The checkpoint to replace, if it is intact but lacks files.
  */
-export async function rebuiltCheckpoint(disk: Disk, known: number, before: LostLedgers): Promise<Checkpoint> {
+export async function rebuiltCheckpoint(
+  disk: Disk,
+  known: number,
+  before: LostLedgers,
+  outdated?: Checkpoint,
+): Promise<Checkpoint> {
   const logs: EntryLogSnapshot[] = [];
   const ledgers = new Map<number, { lac: number; bytes: number }>();
   for (const logId of await listEntryLogs(disk)) {
@@ -33,8 +46,15 @@ export async function rebuiltCheckpoint(disk: Disk, known: number, before: LostL
       ledgers.set(ledgerId, { lac: Math.max(lac, before.lac), bytes: before.bytes + bytes });
     }
   }
+  // A ledger must not count as empty if its only log comes back.
+  const earlier = new LedgerTable();
+  earlier.restore(outdated?.ledgers ?? []);
+  for (const id of earlier.ids()) {
+    const { empty, lac, bytes } = earlier.get(id) as LedgerState;
+    if (!empty && !ledgers.has(id)) ledgers.set(id, { lac, bytes });
+  }
   const found = Array.from(ledgers, ([id, { lac, bytes }]): LedgerSnapshot => limboLedger(id, lac, bytes));
-  const [firstJournal = 1] = await listJournalFiles(disk);
+  const [firstJournal = outdated?.mark.fileId ?? 1] = await listJournalFiles(disk);
   return {
     sequence: known + BEYOND_THE_INDEX,
     mark: { fileId: firstJournal, offset: 0 },
@@ -45,7 +65,24 @@ export async function rebuiltCheckpoint(disk: Disk, known: number, before: LostL
       ...before.ids.filter((id) => !ledgers.has(id)).map(lostLedger),
     ],
     limboByDefault: true,
+    awaited: outdated && (await lackedBy(disk, outdated, firstJournal, earlier)),
   };
+}
+
+/** Returns the files that a checkpoint lacks. After a crash during the next one, they can have been deleted by accident. */
+async function lackedBy(
+  disk: Disk,
+  checkpoint: Checkpoint,
+  firstJournal: number,
+  table: LedgerTable,
+): Promise<AwaitedFiles> {
+  const { mark, logs, limboByDefault } = checkpoint;
+  const journals = Array.from({ length: Math.max(0, firstJournal - mark.fileId) }, (_, i) => {
+    const offset = Math.max(i === 0 ? mark.offset : 0, JOURNAL_HEADER_BYTES);
+    return { fileId: mark.fileId + i, offset, durableEnd: offset, mayBeTorn: false };
+  });
+  const complete = await completeLogs(disk, logs);
+  return { journals, logs: logs.filter((log) => !complete.includes(log)), isAll: !limboByDefault && !table.hasLimbo };
 }
 
 /**
@@ -84,7 +121,7 @@ export async function withReturnedLogs(
   table.restore(checkpoint.ledgers);
   const limboIds = [...table.limboIds()];
   if (limboIds.length === 0) return undefined;
-  const returned = await returnedLogs(disk, checkpoint);
+  const returned = await completeLogs(disk, checkpoint.awaited?.logs);
   const others = checkpoint.logs.filter(({ logId }) => !returned.some((log) => log.logId === logId));
   const listed = new Set([...returned, ...others].map(({ logId }) => logId));
   for (const logId of await listEntryLogs(disk)) {
@@ -99,12 +136,13 @@ export async function withReturnedLogs(
   };
 }
 
-/** Returns the awaited logs that have their full length again. */
-export async function returnedLogs(disk: Disk, { awaited }: Checkpoint): Promise<EntryLogSnapshot[]> {
-  const returned: EntryLogSnapshot[] = [];
-  for (const log of awaited?.logs ?? []) {
-    const isThere = (await listEntryLogs(disk)).includes(log.logId);
-    if (isThere && (await fileBytesOf(disk, entryLogPath(log.logId))) >= log.lengthBytes) returned.push(log);
+/** Returns those of some logs whose files have their full length. */
+export async function completeLogs(disk: Disk, logs: readonly EntryLogSnapshot[] = []): Promise<EntryLogSnapshot[]> {
+  const complete: EntryLogSnapshot[] = [];
+  const ids = logs.length === 0 ? [] : await listEntryLogs(disk);
+  for (const log of logs) {
+    if (ids.includes(log.logId) && (await fileBytesOf(disk, entryLogPath(log.logId))) >= log.lengthBytes)
+      complete.push(log);
   }
-  return returned;
+  return complete;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { LostLedgers } from "../ledgers/deleted-ledgers.ts";
 import { DiskLedgerStorage } from "./disk-ledger-storage.ts";
-import { add, entryOf, openMemoryIndex, type StorageFixture, textAt, textsOf } from "./storage-fixture.ts";
+import { add, entryOf, openMemoryIndex, StorageFixture, textAt, textsOf } from "./storage-fixture.ts";
 import { FIRST_JOURNAL, HEAD, HEADER, RECORD, startOf, threeGroups } from "./three-groups-fixture.ts";
 
 describe("the limbo of a ledger", () => {
@@ -87,6 +87,23 @@ describe("the limbo of a ledger", () => {
     expect(storage.isInLimbo(1)).toBe(true);
     expect(await textsOf(storage, 1, 0, 1)).toEqual(["1:0", "StorageFailed"]);
     expect(await add(storage, [entryOf(1, 1)])).toEqual(["StorageFailed"]);
+  });
+
+  it("ends when a log comes back that was lost after a crash during a checkpoint", async () => {
+    const fixture = await StorageFixture.open({ logSizeLimit: 1024 });
+    const [log, text] = ["entry-logs/0000000001.log", "x".repeat(1024)];
+    await add(fixture.storage, [entryOf(1, 0, text)]);
+    await fixture.storage.checkpoint();
+    const checkpoint = await fixture.bytesOf("checkpoint");
+    await add(fixture.storage, [entryOf(2, 0)]);
+    await fixture.storage.checkpoint();
+    await fixture.rewrite("checkpoint", () => checkpoint);
+    const bytes = await fixture.bytesOf(log);
+    await fixture.disk.remove(log);
+    expect((await fixture.crash()).isInLimbo(1)).toBe(true);
+    await fixture.restart();
+    await fixture.rewrite(log, () => bytes);
+    expect(await textsOf(await fixture.crash(), 1, 0, 1)).toEqual([text, "NoSuchEntry"]);
   });
 
   it("ends without fencing the ledger if the ledger is open", async () => {

@@ -8,7 +8,7 @@ import {
   writeCheckpoint,
 } from "../checkpoint/checkpoint.ts";
 import { type CheckpointedJournal, Checkpointer } from "../checkpoint/checkpointer.ts";
-import { isOutdated, rebuiltCheckpoint, returnedLogs, withReturnedLogs } from "../checkpoint/rebuilt-checkpoint.ts";
+import { completeLogs, isOutdated, rebuiltCheckpoint, withReturnedLogs } from "../checkpoint/rebuilt-checkpoint.ts";
 import { NoSpaceError } from "../disk-space.ts";
 import { type EntryLogSnapshot, listEntryLogs } from "../entry-log/entry-log.ts";
 import { EntryLogs } from "../entry-log/entry-logs.ts";
@@ -50,7 +50,7 @@ export async function recoverStorage(given: DiskLedgerStorageOptions, settings: 
     table.limboEndsFrom = checkpoint.limboEndsFrom ?? 0;
     const { disk } = options;
     const losses = new Losses(table, checkpoint, await nextJournalFile(disk), options.onDamage);
-    losses.logsReturned(await returnedLogs(disk, checkpoint));
+    losses.logsReturned(await completeLogs(disk, losses.logs));
     const lostLogs: Parameters<OnLost>[] = [];
     const isLiving = (ledgerId: number): boolean => table.get(ledgerId) !== undefined;
     const known = { owner: ownerTag(options.logOwner), awaited: losses.logs };
@@ -190,7 +190,7 @@ async function firstOrLastCheckpoint(
   const before = (await lostLedgers?.()) ?? NO_LOST_LEDGERS;
   const checkpoint: Checkpoint = isEmpty
     ? { ...FIRST_CHECKPOINT, ...owned, ledgers: [...forgottenUpTo(before.lastId), ...before.ids.map(lostLedger)] }
-    : { ...(await rebuiltCheckpoint(disk, known, before)), ...owned, limboEndsFrom: await nextJournalFile(disk) };
+    : { ...(await rebuiltCheckpoint(disk, known, before, read)), ...owned, limboEndsFrom: await nextJournalFile(disk) };
   if (!isEmpty) options.onDamage?.(damage ?? OUTDATED_CHECKPOINT);
   await writeCheckpoint(disk, checkpoint);
   return { checkpoint, isEmpty };
