@@ -21,7 +21,7 @@ export interface AuditorOptions {
   /** Returns the running bookies, writable or read-only. Rejects with a `BookKeeperError`. */
   registered(): Promise<ReadonlySet<NodeId>>;
   /** Returns the bookies that lack copies of a ledger's entries. Rejects with a `BookKeeperError`. */
-  lacking(ledgerId: number): Promise<NodeId[]>;
+  lacking(ledgerId: number, running: ReadonlySet<NodeId>): Promise<NodeId[]>;
   /** The name of this node. */
   self: NodeId;
   /** Called when an election or audit fails. The Auditor retries it. */
@@ -159,12 +159,13 @@ export class Auditor implements Disposable {
   }
 
   async #checkAll(): Promise<void> {
-    const { ledgers, marks, statistics, lacking } = this.#options;
+    const { ledgers, marks, statistics, lacking, registered } = this.#options;
     statistics.auditor_CHECK_ALL_LEDGERS_TIME_count++;
+    const running = await registered();
     for (const ledgerId of await ledgers.list()) {
       if (this.#state === "stopped") return;
       statistics.auditor_NUM_LEDGERS_CHECKED++;
-      const missing = await lacking(ledgerId);
+      const missing = await lacking(ledgerId, running);
       if (missing.length === 0) continue;
       if (await marks.mark(ledgerId, missing)) statistics.auditor_NUM_UNDER_REPLICATED_LEDGERS++;
     }

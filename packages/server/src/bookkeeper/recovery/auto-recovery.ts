@@ -60,7 +60,7 @@ export class AutoRecovery implements AsyncDisposable {
       metadata,
       ledgers,
       self: nodeId,
-      lacking: (ledgerId) => this.#check(ledgerId),
+      lacking: (ledgerId, running) => this.#check(ledgerId, running),
     });
     this.#worker = new ReplicationWorker({ ...common, bookkeeper: this.#bookkeeper });
     const { lists } = options;
@@ -76,9 +76,8 @@ export class AutoRecovery implements AsyncDisposable {
   }
 
   /** Judges a ledger, and returns the bookies that lack copies which other bookies have. */
-  async #check(ledgerId: number): Promise<NodeId[]> {
+  async #check(ledgerId: number, running: ReadonlySet<NodeId>): Promise<NodeId[]> {
     const { pool, ledgers } = this.#bookkeeper;
-    const running = await pool.registered();
     // Do not wait for a lost bookie, once for each of its ledgers.
     const inspect: typeof pool.inspect = async (bookie, ...part) =>
       running.has(bookie) ? pool.inspect(bookie, ...part) : undefined;
