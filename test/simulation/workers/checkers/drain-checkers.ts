@@ -14,13 +14,17 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
-import { finishesBatch, isInRepeatedBatch, leavesBatchUnfinished } from "./version-limits.ts";
+import { finishesBatchOf, isInRepeatedBatch, leavesBatchUnfinished } from "./version-limits.ts";
 
 /** No handler starts and no receive returns a message once a drain has begun. */
 export function* drainStartsNothing(history: WorkerHistory, allows: Allows): Iterable<Violation> {
-  for (const attempt of history.attempts)
-    if (attempt.startedInDrain && !(finishesBatch(history, attempt) && allows("drainFinishesBatch")))
-      yield violationBy(attempt, "although it drains");
+  for (const worker of history.workers) {
+    const started = history.attempts.filter((one) => one.worker === worker && one.startedInDrain);
+    if (started.length === 0) continue;
+    const finishesBatch = finishesBatchOf(history, worker);
+    for (const attempt of started)
+      if (!(finishesBatch(attempt) && allows("drainFinishesBatch"))) yield violationBy(attempt, "although it drains");
+  }
 }
 
 /** A drain waits for the running handlers, and succeeds if they finish in time and the connection holds. */

@@ -29,11 +29,11 @@ function begunBatches(history: WorkerHistory, worker: WorkerRecord): string[] {
   return [...new Set(entries)].filter((entry) => isBatch(history, entry));
 }
 
-/** Returns whether a draining worker needs an attempt to finish a batch. With an order, it needs earlier entries too. */
-export function finishesBatch(history: WorkerHistory, { worker, entry, job }: Attempt): boolean {
-  if (!isOldPulsar(history.plan)) return false;
-  const precedes = (batch: string): boolean => jobsIn(history, batch).some(({ id }) => id > job.id);
-  return begunBatches(history, worker).some((batch) => batch === entry || (history.plan.ordered && precedes(batch)));
+/** Returns a test for whether a draining worker needs an attempt to finish a batch. With an order, it needs earlier entries too. */
+export function finishesBatchOf(history: WorkerHistory, worker: WorkerRecord): (attempt: Attempt) => boolean {
+  const batches = isOldPulsar(history.plan) ? begunBatches(history, worker) : [];
+  const jobs = history.plan.ordered ? [...new Set(batches)].flatMap((batch) => jobsIn(history, batch)) : [];
+  return ({ entry, job }) => batches.includes(entry) || jobs.some(({ id }) => id > job.id);
 }
 
 /** Returns whether a drain has ended before all jobs of a begun batch have succeeded. */
