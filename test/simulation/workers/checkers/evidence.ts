@@ -101,9 +101,21 @@ export function entryIn({ jobs, entries }: Call, job: Job): string {
 }
 
 /** Returns the jobs that are known to be stored in an entry. */
-export function jobsIn({ jobs }: WorkerHistory, entry: string): Job[] {
-  return jobs.filter((job) => job.entry === entry || job.calls.some((call) => entryIn(call, job) === entry));
+export function jobsIn(history: WorkerHistory, entry: string): Job[] {
+  let byEntry = jobsByEntry.get(history);
+  if (byEntry === undefined) {
+    byEntry = new Map();
+    for (const job of history.jobs) {
+      for (const own of new Set([job.entry, ...job.calls.map((call) => entryIn(call, job))]))
+        byEntry.set(own, [...(byEntry.get(own) ?? []), job]);
+    }
+    jobsByEntry.set(history, byEntry);
+  }
+  return byEntry.get(entry) ?? [];
 }
+
+/** Checkers run once a history is complete, so its index stays valid. */
+const jobsByEntry = new WeakMap<WorkerHistory, Map<string, Job[]>>();
 
 export function isBatch(history: WorkerHistory, entry: string): boolean {
   return jobsIn(history, entry).length > 1;
