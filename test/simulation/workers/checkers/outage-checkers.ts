@@ -110,7 +110,7 @@ export function* outageMakesNoDeadLetter(history: WorkerHistory, allows: Allows)
 function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): boolean {
   const { plan } = history;
   if (failuresUntil(plan, job, atMs) + refusalsOf(job, atMs).length < attemptsMax(plan)) return false;
-  const { fate, worker, startMs } = job.calls.findLast((call) => call.startMs <= atMs) as Call;
+  const { fate, worker, startMs, endMs: judgedMs } = job.calls.findLast((call) => call.startMs <= atMs) as Call;
   if (fate !== "refused" || job.failures >= attemptsMax(plan)) return true;
   // A job that has failed while the database worked may be poison, and so says nothing about the database.
   const isUnsuspected = (one: Job): boolean => failuresUntil(plan, one, startMs) === 0;
@@ -123,7 +123,7 @@ function mayLookLikePoison(history: WorkerHistory, job: Job, atMs: number): bool
   const untried = isUnsuspected(job) ? waitingJobs(history, worker, startMs - 100, startMs - 1) : [];
   // After a rewind, a small receiver queue has room only for the messages that have failed.
   const isAtWorker = ({ entry }: Job): boolean => {
-    const copy = worker.copies.get(entry)?.findLast(({ arrivedMs }) => arrivedMs <= atMs);
+    const copy = worker.copies.get(entry)?.findLast(({ arrivedMs }) => arrivedMs <= Math.min(judgedMs, atMs));
     return !copy?.attachment.rewindsMs.some((ms) => ms > copy.arrivedMs && ms <= startMs);
   };
   return new Set([...failed, ...untried.filter(isAtWorker)].filter(isUnsuspected)).size <= FEW;

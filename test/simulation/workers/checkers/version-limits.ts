@@ -119,7 +119,14 @@ export function overtakesHeldJob(history: WorkerHistory, { worker, copy }: Attem
   const { plan, workers } = history;
   const holds = (other: WorkerRecord): boolean =>
     entriesOf(earlier).some((entry) => copiesAt(other, entry, copy.arrivedMs + plan.networkDelayMsMax).length > 0);
-  return hasClassicKeyShared(plan) && workers.some((other) => other !== worker && holds(other));
+  // On a stalled connection, the broker keeps a worker's earlier consumer, with its messages, beside the new one.
+  const isKept = history.incidents.some(
+    ({ what, fromMs, untilMs }) =>
+      what === "connectionsStalled" && fromMs <= copy.arrivedMs && copy.arrivedMs <= untilMs,
+  );
+  const own = entriesOf(earlier).flatMap((entry) => copiesAt(worker, entry, copy.arrivedMs));
+  const isHeldByFormer = isKept && own.length > 0 && own.every(({ attachment }) => attachment !== copy.attachment);
+  return hasClassicKeyShared(plan) && (isHeldByFormer || workers.some((other) => other !== worker && holds(other)));
 }
 
 /** Returns whether a classic Key_Shared subscription with several workers still keeps a job from them at a time. */
