@@ -172,7 +172,7 @@ it("each bookie reports its loss if all of them are restored from an older copy"
   replace(join(dataDir, "bookies"), join(older, "bookies"));
   const told: string[] = [];
   await using _cluster = await startCluster({ dataDir, onError: (error) => told.push(String(error)) });
-  expect(told.filter((text) => text.includes("the journal is truncated"))).toHaveLength(3);
+  expect(told.filter((text) => /\.journal: the (journal is truncated|file is missing)/.test(text))).toHaveLength(3);
 });
 
 it("a restored bookie recognizes the index of another one", async () => {

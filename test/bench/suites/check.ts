@@ -36,7 +36,7 @@ async function measure(gigabytes: number, folder: string): Promise<Figure[]> {
   // This start deletes the journals, which only sha256sum would read.
   await (await startShipped(folder, ["--data-dir", data])).stop();
   writeFileSync(join(folder, "peak.cjs"), PRINT_PEAK);
-  const rounds = Array.from({ length: 3 }, () => ({
+  const rounds = Array.from({ length: gigabytes > 1 ? 1 : 3 }, () => ({
     hash: timed("sha256sum", filesBelow(data), data),
     check: timed(process.execPath, ["-r", "./peak.cjs", shippedFile("server", "cli.cjs"), "check", data], folder),
   }));

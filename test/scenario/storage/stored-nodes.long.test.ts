@@ -132,12 +132,12 @@ describe("the bookies of a data directory", { timeout: 60_000 }, () => {
 });
 
 describe("a backup", () => {
-  it("names an entry log that has vanished", async () => {
+  it("names the topics of an entry log that has vanished", async () => {
     await fill();
     await using cluster = await start();
     await cluster.backUp(at("first"));
     remove("data/bookies/0/entry-logs");
-    await expect(cluster.backUp(at("second"))).rejects.toThrow(/bookies\/0: entry-logs\/.* is missing or cut short/);
+    await expect(cluster.backUp(at("second"))).rejects.toThrow("default/orders had lost data");
   });
 
   it("leaves the data disk below the threshold of its bookies", async () => {
