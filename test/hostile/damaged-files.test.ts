@@ -172,7 +172,8 @@ it("each bookie reports its loss if all of them are restored from an older copy"
   replace(join(dataDir, "bookies"), join(older, "bookies"));
   const told: string[] = [];
   await using _cluster = await startCluster({ dataDir, onError: (error) => told.push(String(error)) });
-  expect(told.filter((text) => /\.journal: the (journal is truncated|file is missing)/.test(text))).toHaveLength(3);
+  const loss = /bookies\/(\d)\/journal\/\d+\.journal: the (journal is truncated|file is missing)/;
+  expect(new Set(told.flatMap((text) => loss.exec(text)?.[1] ?? []))).toEqual(new Set(["0", "1", "2"]));
 });
 
 it("a restored bookie recognizes the index of another one", async () => {
