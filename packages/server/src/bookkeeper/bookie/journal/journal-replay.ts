@@ -118,7 +118,9 @@ async function replayRecords(file: DiskFile, part: JournalPart, target: ReplayTa
   const path = journalPath(fileId);
   const scanner = new RecordScanner(file);
   const knownEnd = part.mayBeTorn ? Math.min(durableEnd, sizeBytes) : sizeBytes;
-  for (let offset = part.offset; ; ) {
+  const isTruncated = sizeBytes < durableEnd;
+  let { offset } = part;
+  for (;;) {
     const scanned = await scanner.at(offset);
     if (scanned.kind === "end") break;
     if (scanned.kind === "record") {
@@ -132,12 +134,13 @@ async function replayRecords(file: DiskFile, part: JournalPart, target: ReplayTa
     const groupAt = await scanner.find(known?.endOffset ?? offset + 1, groupsOf(fileId));
     if (groupAt === undefined && offset >= knownEnd) return file.truncate(offset);
     const next = known?.endOffset ?? (await scanner.after(offset, groupAt ?? knownEnd));
+    if (isTruncated && next === sizeBytes) break;
     const detail = next === sizeBytes ? "earlier records are intact" : "earlier and later records are intact";
     const damage = { file: path, fromOffset: offset, toOffset: next, ledgerId: known?.head.ledgerId, detail };
     target.onDamage(damage, { ...part, offset, durableEnd: Math.max(durableEnd, groupAt ?? 0) });
     offset = next;
   }
-  if (sizeBytes >= durableEnd) return;
+  if (!isTruncated) return;
   const detail = `the journal is truncated: it ends at byte ${sizeBytes} instead of ${durableEnd}; earlier records are intact`;
-  target.onDamage(fileDamage(path, detail), { ...part, offset: sizeBytes });
+  target.onDamage(fileDamage(path, detail), { ...part, offset });
 }
