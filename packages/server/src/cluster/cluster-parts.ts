@@ -11,6 +11,7 @@ import { Placement } from "../broker/ownership/balancing/placement.ts";
 import { BrokerDirectory } from "../broker/ownership/broker-directory.ts";
 import { ownerOf } from "../broker/ownership/owner-of.ts";
 import { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
+import { upgradePolicies } from "../broker/resources/policy-upgrade.ts";
 import { bootstrapResources, Resources } from "../broker/resources/resources.ts";
 import type { ListenerPorts } from "../listeners/broker-listeners.ts";
 import { ServerLog } from "../log/server-log.ts";
@@ -284,6 +285,7 @@ async function startStorage(base: Base): Promise<StartedBookies> {
     bootstrapResources(resources, options.clusterName, options.settings.defaultNumberOfNamespaceBundles),
     putInZones(session, bookiePlaces(base).map(bookieNodeId), options.zones),
     dynamicSettings.load(),
+    upgradePolicies(session),
   ] as const;
   try {
     const [bookies] = await Promise.all(starting);

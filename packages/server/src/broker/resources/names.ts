@@ -47,6 +47,8 @@ export const paths = {
   ledgers: (namespace: string): string => `/managed-ledgers/${namespace}/persistent`,
   ledger: (topic: TopicName): string => `/managed-ledgers/${managedLedgerName(topic)}`,
   schema: (topic: TopicName): string => `/schemas/${topic.namespace}/${encodeName(topic.localName)}`,
+  upgradedPolicies: "/pulsewire/upgraded-policies",
+  allTopicPolicies: "/admin/topic-policies",
   topicPoliciesOf: (namespace: string, domain: string): string => `/admin/topic-policies/${namespace}/${domain}`,
   topicPolicies: (topic: TopicName): string => `/admin/topic-policies/${managedLedgerName(topic)}`,
   topicProperties: (topic: TopicName): string => `/admin/topic-properties/${managedLedgerName(topic)}`,
