@@ -116,7 +116,7 @@ module.exports = {
         pathNot: [
           "^packages/runtime/",
           // The entry points of the client select the platform.
-          "^packages/client/src/(admin/)?(index|browser)\\.ts$",
+          "^packages/client/src/(admin/|rxjs/)?(index|browser)\\.ts$",
           "^packages/client/src/compat/client\\.ts$",
           `${server}/(cluster|start)/`,
           `${server}/regions/`,

@@ -10,6 +10,8 @@ module.exports = {
     "compat replication nestjs",
     ".",
     "admin rxjs opentelemetry avro protobuf",
+    "calls",
+    "core",
     "table-view scalable",
     "reading",
     "consuming",

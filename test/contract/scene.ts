@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
-import { defineTopic, type Message, type ProducerMessage, PulsarClient } from "@pulsewire/client";
+import { defineTopic, type Message, type ProducerMessage } from "@pulsewire/client";
 import { PulsarAdmin, type SubscriptionStats } from "@pulsewire/client/admin";
 import { expect } from "vitest";
 import type { Broker, Namespace } from "./broker.ts";
 import { type Driver, type Job, SUBSCRIPTION, type Worker, type WorkerOptions } from "./drivers/driver.ts";
+import { TwinClient } from "./drivers/twin-client.ts";
 
 /** Only ends a wait that hangs. It exceeds the minute after which every client looks for new partitions. */
 const PATIENCE_MS = 100_000;
@@ -16,7 +17,7 @@ type Fields = Pick<ProducerMessage, "key" | "properties" | "deliverAfterMs">;
 export class Scene implements AsyncDisposable {
   readonly topic: string;
   readonly admin: PulsarAdmin;
-  readonly client: PulsarClient;
+  readonly client: TwinClient;
   /** All calls of the handlers. */
   readonly attempts: Job[] = [];
   /** The texts of the calls that have succeeded. */
@@ -25,7 +26,7 @@ export class Scene implements AsyncDisposable {
   readonly errors: string[] = [];
   readonly #broker: Broker;
   readonly #driver: Driver;
-  readonly #clients: PulsarClient[] = [];
+  readonly #clients: TwinClient[] = [];
   readonly #workers = new Set<Worker>();
   /** The number of partitions of each topic. */
   readonly #topics = new Map<string, number>();
@@ -167,10 +168,10 @@ export class Scene implements AsyncDisposable {
   }
 
   /** Returns another client, which closes with the scene. */
-  connect(): PulsarClient {
+  connect(): TwinClient {
     const ignore = (): void => undefined;
     const logger = { debug: ignore, info: ignore, warn: ignore, error: this.#report };
-    const client = new PulsarClient({ serviceUrl: this.#broker.serviceUrl, logger });
+    const client = new TwinClient({ serviceUrl: this.#broker.serviceUrl, logger });
     this.#clients.push(client);
     return client;
   }

@@ -1,3 +1,4 @@
+import { send$ } from "@pulsewire/client/rxjs";
 import { client } from "./client.js";
 import { connection$, lines$, people$ } from "./streams.js";
 import { chat, people } from "./topics.js";
@@ -17,12 +18,12 @@ export function App({ name }) {
   function say(event) {
     event.preventDefault();
     const text = event.target.elements.text.value.trim();
-    if (text) addToOutbox(text, () => client.send(chat, { author: name, text }));
+    if (text) addToOutbox(text, send$(client, chat, { author: name, text }));
     event.target.reset();
   }
 
   function setActivity({ target: { value } }) {
-    addToOutbox(`Status: ${value}`, () => client.send(people, value, { key: name }));
+    addToOutbox(`Status: ${value}`, send$(client, people, value, { key: name }));
   }
 
   return (

@@ -1,4 +1,5 @@
-import { PulsarClient, tokenAuthentication } from "@pulsewire/client";
+import { tokenAuthentication } from "@pulsewire/client";
+import { createClient } from "@pulsewire/client/rxjs";
 
 const tokenUrl = import.meta.env.VITE_TOKEN_URL;
 
@@ -8,7 +9,7 @@ async function fetchToken() {
   return response.text();
 }
 
-export const client = new PulsarClient({
+export const client = createClient({
   serviceUrl: `${location.origin.replace("http", "ws")}/ws/binary`,
   authentication: tokenUrl ? tokenAuthentication(fetchToken) : undefined,
 });

@@ -1,6 +1,6 @@
 import { createWebRuntime } from "@pulsewire/runtime/web";
 import { CoreClient } from "./client.ts";
-import type { PulsarClientOptions } from "./client-options.ts";
+import type { PulsarClientOptions } from "./core/client-options.ts";
 import { withoutClient } from "./options/warnings.ts";
 
 export * from "./public-names.ts";

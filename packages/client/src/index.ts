@@ -7,11 +7,11 @@
 import { sharedRuntime } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
 import { CoreClient } from "./client.ts";
-import type { ClientHealth } from "./client-health.ts";
-import type { PulsarClientOptions } from "./client-options.ts";
 import type { CloseOptions, CloseResult, DrainOptions } from "./consuming/options/close-options.ts";
 import type { Consumer } from "./consuming/options/consumer.ts";
 import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
+import type { ClientHealth } from "./core/client-health.ts";
+import type { PulsarClientOptions } from "./core/client-options.ts";
 import type { MessageId } from "./messages/message-id.ts";
 import type { SendOptions } from "./messages/producer-message.ts";
 import { withoutClient } from "./options/warnings.ts";

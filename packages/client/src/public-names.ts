@@ -16,8 +16,6 @@ export {
   type OAuth2Options,
   oauth2Authentication,
 } from "./auth/oauth2-authentication.ts";
-export type { ClientHealth } from "./client-health.ts";
-export type { PulsarClientOptions } from "./client-options.ts";
 export type { ConnectionChange, ConnectionSubject } from "./connection/connection-change.ts";
 export type { Disconnection } from "./connection/disconnection.ts";
 export type { CircuitBreakerOptions } from "./consuming/options/circuit-breaker-options.ts";
@@ -65,6 +63,8 @@ export type {
 } from "./consuming/options/run-options.ts";
 export type { SubscriptionType } from "./consuming/options/subscription-type.ts";
 export type { SubscriptionTopicsMode } from "./consuming/options/topics-pattern.ts";
+export type { ClientHealth } from "./core/client-health.ts";
+export type { PulsarClientOptions } from "./core/client-options.ts";
 export { type CryptoKeyReader, type EncryptionKeyInfo, type FixedKeys, fixedKeys } from "./crypto/crypto-key-reader.ts";
 export type { ClientErrorCode, ServerErrorName } from "./errors/error-codes.ts";
 export {

@@ -35,8 +35,8 @@ export interface ReceiverState {
   readonly topics: readonly string[];
   readonly hasPattern: boolean;
   readonly queuedMessages: number;
-  /** `isReceiving` is false if a listener or a handler gets the messages. */
-  readonly handlers: { readonly isReceiving: boolean };
+  /** `isReceiving` is false if a listener or a handler gets the messages. Undefined for a view. */
+  readonly handlers: { readonly isReceiving: boolean } | undefined;
 }
 
 export interface ReceiverObserver extends CallObserver {

@@ -20,7 +20,7 @@ export { escapeControls } from "./kit/escape-controls.ts";
 export { FrameJoiner, type FrameOutput } from "./kit/frame-joiner.ts";
 export { inCurrentZone, keepUnwrapped } from "./kit/frameworks.ts";
 export { Heap } from "./kit/heap.ts";
-export { isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
+export { hasIdentity, isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { joined } from "./kit/joined.ts";
 export { LogLimiter, type LogLine } from "./kit/log-limiter.ts";

@@ -1,5 +1,6 @@
 import { type Gap, MessageId, type PulsarClient } from "@pulsewire/client";
-import { messages$, watch$ } from "@pulsewire/client/rxjs";
+import { type LightClient, messages$, watch$ } from "@pulsewire/client/rxjs";
+import type { TwinClient } from "./twin-client.ts";
 
 export interface ReadOptions {
   readonly topic: string;
@@ -8,9 +9,19 @@ export interface ReadOptions {
 }
 
 /** Follows a topic from its end, without a durable subscription, until the client is closed. */
-export type Follower = (client: PulsarClient, options: ReadOptions, onText: (text: string) => void) => Promise<unknown>;
+export type Follower = (client: TwinClient, options: ReadOptions, onText: (text: string) => void) => Promise<unknown>;
 
 const startMessageId = MessageId.latest;
+
+function watch(
+  client: PulsarClient | LightClient,
+  options: ReadOptions,
+  onText: (text: string) => void,
+): Promise<unknown> {
+  return new Promise((onPosition, error) => {
+    watch$(client, { ...options, onPosition }).subscribe({ next: (message) => onText(message.text()), error });
+  });
+}
 
 export const FOLLOWERS: Readonly<Record<string, Follower>> = {
   readerListener: (client, options, onText) =>
@@ -19,10 +30,8 @@ export const FOLLOWERS: Readonly<Record<string, Follower>> = {
     const reader = await client.createReader({ ...options, startMessageId, receiverQueueSize: 0 });
     messages$(reader).subscribe(({ message }) => onText(message.text()));
   },
-  watch$: (client, options, onText) =>
-    new Promise((onPosition, error) => {
-      watch$(client, { ...options, onPosition }).subscribe({ next: (message) => onText(message.text()), error });
-    }),
+  watch$: watch,
+  "watch$ of a light client": ({ light }, options, onText) => watch(light, options, onText),
   "non-durable run": async (client, options, onText) => {
     const consumer = await client.subscribe({
       ...options,

@@ -1,12 +1,13 @@
-import type { MessageId, ProducerMessage, PulsarClient, TopicDefinition } from "@pulsewire/client";
-import { sendTo } from "@pulsewire/client/rxjs";
+import type { MessageId, ProducerMessage, TopicDefinition } from "@pulsewire/client";
+import { send$, sendTo } from "@pulsewire/client/rxjs";
 import { from, lastValueFrom, toArray } from "rxjs";
+import type { TwinClient } from "./twin-client.ts";
 
 /** Takes each message from the iterable and sends it, without waiting for earlier receipts. */
 export type Send<T> = (messages: Iterable<ProducerMessage<T>>) => Promise<MessageId[]>;
 
 /** Prepares one way to send. */
-export type Sender = <T>(client: PulsarClient, topic: TopicDefinition<T>) => Promise<Send<T>>;
+export type Sender = <T>(client: TwinClient, topic: TopicDefinition<T>) => Promise<Send<T>>;
 
 export const SENDERS: Readonly<Record<string, Sender>> = {
   async producer(client, topic) {
@@ -15,6 +16,10 @@ export const SENDERS: Readonly<Record<string, Sender>> = {
   },
   async "client.send"(client, topic) {
     return (messages) => Promise.all(Array.from(messages, ({ value, ...fields }) => client.send(topic, value, fields)));
+  },
+  async "send$ of a light client"({ light }, topic) {
+    return (messages) =>
+      Promise.all(Array.from(messages, ({ value, ...fields }) => lastValueFrom(send$(light, topic, value, fields))));
   },
   async sendTo(client, topic) {
     const producer = await client.createProducer({ topic });

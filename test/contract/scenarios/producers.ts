@@ -35,7 +35,10 @@ function createdAgain(before: number, after: number): Scenario<Sender> {
 export const PRODUCERS: readonly Scenario<Sender>[] = [
   createdAgain(3, 2),
   { ...createdAgain(0, 2), applies: (open) => open === SENDERS.producer },
-  { ...createdAgain(2, 0), applies: (open) => open === SENDERS["client.send"] },
+  {
+    ...createdAgain(2, 0),
+    applies: (open) => open === SENDERS["client.send"] || open === SENDERS["send$ of a light client"],
+  },
   {
     name: "uses the schema versions of a topic that is created again",
     namespace: "manual",

@@ -4,14 +4,15 @@ import { expect } from "vitest";
 import type { SetUp } from "../broker.ts";
 import { SUBSCRIPTION } from "../drivers/driver.ts";
 import type { Follower } from "../drivers/readers.ts";
+import { TwinClient } from "../drivers/twin-client.ts";
 import { NEVER_MS, type Scene } from "../scene.ts";
 import type { Scenario } from "./scenario.ts";
 
 const { earliest, latest } = MessageId;
 
 /** Returns a client that stays away after the broker has closed its consumers, until `reconnect` or a call needs it. */
-function slowClient({ serviceUrl }: Scene): PulsarClient {
-  return new PulsarClient({ serviceUrl, startingBackoffIntervalMs: NEVER_MS, maxBackoffIntervalMs: NEVER_MS });
+function slowClient({ serviceUrl }: Scene): TwinClient {
+  return new TwinClient({ serviceUrl, startingBackoffIntervalMs: NEVER_MS, maxBackoffIntervalMs: NEVER_MS });
 }
 
 async function store(scene: Scene, topic: string, texts: string, key = "k"): Promise<void> {

@@ -1,17 +1,18 @@
-import { defineTopic, MessageId, PulsarClient, stringSchema } from "@pulsewire/client";
+import { defineTopic, MessageId, stringSchema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { FaultProxy } from "../../faults/fault-proxy.ts";
 import { SENDERS, type Sender } from "../drivers/senders.ts";
+import { TwinClient } from "../drivers/twin-client.ts";
 import { NEVER_MS, type Scene } from "../scene.ts";
 import type { Scenario } from "./scenario.ts";
 
 const schema = stringSchema();
 
 /** Runs steps with a client whose backoff never ends by itself. They have to store exactly the message `m`. */
-async function withLink(scene: Scene, steps: (client: PulsarClient, link: FaultProxy) => Promise<void>): Promise<void> {
+async function withLink(scene: Scene, steps: (client: TwinClient, link: FaultProxy) => Promise<void>): Promise<void> {
   const link = await FaultProxy.open(scene.serviceUrl);
   try {
-    await using client = new PulsarClient({
+    await using client = new TwinClient({
       serviceUrl: link.url,
       startingBackoffIntervalMs: NEVER_MS,
       maxBackoffIntervalMs: NEVER_MS,

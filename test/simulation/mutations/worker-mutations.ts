@@ -20,7 +20,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("keep copies while inactive", "an inactive Failover consumer goes on with its messages", [
     "consuming/partition/partition-consumer.ts",
-    "if (!active) this.messages.onLost(true);",
+    "if (!active) this.messages.onLost?.(true);",
     "",
   ]),
   defect("ignore the operator", "a skipped or expired message is retried forever", [
@@ -64,9 +64,9 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "",
   ]),
   defect("finish batches in a drain", "a drain starts the rest of each batch", [
-    "consuming/engine/consumer-core.ts",
-    "states.drain(states.partition.repeatsBatches)",
-    "states.drain(true)",
+    "consuming/subscription-consumer.ts",
+    "messages.drain(repeatsBatches)",
+    "messages.drain(true)",
   ]),
   defect("finish the buffer of a stream", "a drain starts the messages that wait in an RxJS operator", [
     STATES,

@@ -1,7 +1,7 @@
 import { type ClientRuntime, sharedRuntime } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
-import type { PulsarClientOptions } from "../client-options.ts";
 import type { CloseOptions, CloseResult, DrainOptions } from "../consuming/options/close-options.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import { PulsarClient } from "../index.ts";
 import type { ClientConfig, ConsumerConfig, ProducerConfig, ReaderConfig } from "./config.ts";
 import { type Consumer, subscribe } from "./consumer.ts";

@@ -1,5 +1,5 @@
-import type { PulsarClientOptions } from "../client-options.ts";
 import { parseServiceUrl } from "../connection/service-url.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import { autoClusterFailover } from "../failover/auto-cluster-failover.ts";
 import type { ServiceUrlProvider } from "../failover/service-url-provider.ts";
 import type { AutoClusterFailoverConfig, ClientConfig, ServiceInfo } from "./config.ts";

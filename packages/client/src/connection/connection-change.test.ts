@@ -1,6 +1,6 @@
 import { CommandType } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { PulsarClientOptions } from "../client-options.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { outcome, startFixture } from "../testing/fixture.ts";
 import type { ConnectionChange } from "./connection-change.ts";

@@ -1,7 +1,7 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import { type PulsarClientOptions, resolveClientOptions } from "../client-options.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
+import { type PulsarClientOptions, resolveClientOptions } from "../core/client-options.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { type OutageFixture, startOutageFixture } from "../testing/outage-fixture.ts";
 

@@ -1,6 +1,6 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { PulsarClientOptions } from "../client-options.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import { outcome } from "../testing/fixture.ts";
 import { type OutageFixture, startOutageFixture } from "../testing/outage-fixture.ts";
 

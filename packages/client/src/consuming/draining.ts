@@ -1,20 +1,14 @@
 import { type Clock, type Deferred, deferred, type Timer } from "@pulsewire/runtime";
-import type { CloseResult } from "./options/close-options.ts";
+import type { ConsumerEngine } from "./consumer-engine.ts";
 
 export interface DrainingParts {
   readonly clock: Clock;
-  /** Resolves when no handler is running. */
-  whenFinished(): Promise<void>;
-  /** Returns whether all received messages are settled and no handler is running. */
-  isIdle(): boolean;
-  /** Returns the number of messages that the application still has to receive, because it has started their batches. */
-  remaining(): number;
+  /** Undefined for a view. */
+  readonly engine: ConsumerEngine | undefined;
+  /** Returns the length of the receiver queue. */
+  queued(): number;
   /** Resolves with whether the broker has confirmed all acknowledgements. */
   confirm(): Promise<boolean>;
-  /** Resolves with whether the calls that have exceeded their time limits have ended. */
-  whenLateEnded(): Promise<boolean>;
-  /** Called once if draining takes long. */
-  onSlow(): void;
 }
 
 /**
@@ -28,13 +22,6 @@ const NEXT_RECEIVE_MS = 1000;
 /** Time in ms after which draining takes long, unless the time limit is short. */
 const SLOW_MS = 5000;
 
-/** Resolves with the result of a drain, or with `drained: false` after a time. */
-export function within(clock: Clock, timeoutMs: number, draining: Promise<CloseResult>): Promise<CloseResult> {
-  const late = deferred<CloseResult>();
-  const timer = clock.setTimer(timeoutMs, () => late.resolve({ drained: false }), { keepAlive: true });
-  return Promise.race([draining, late.promise]).finally(() => timer.cancel());
-}
-
 /** Waits until the application has finished its messages, but not longer than a time limit. */
 export class Draining {
   readonly #parts: DrainingParts;
@@ -45,7 +32,7 @@ export class Draining {
   constructor(parts: DrainingParts, timeoutMs: number) {
     this.#parts = parts;
     this.limit(timeoutMs);
-    this.#timers.push(parts.clock.setTimer(Math.min(SLOW_MS, timeoutMs / 2), () => parts.onSlow()));
+    this.#timers.push(parts.clock.setTimer(Math.min(SLOW_MS, timeoutMs / 2), () => parts.engine?.warnOfSlowHandlers()));
   }
 
   /** Adds a time limit. The shortest one applies. */
@@ -71,21 +58,33 @@ export class Draining {
   }
 
   async #drain(): Promise<DrainOutcome> {
-    const { whenFinished, isIdle, remaining, confirm } = this.#parts;
+    const { engine, confirm } = this.#parts;
     for (;;) {
       this.#settled = deferred();
-      await whenFinished();
-      if (!isIdle()) await this.#settled.promise;
-      else if (remaining() === 0 || !(await this.#receivesAgain())) break;
+      await engine?.handlers.whenFinished();
+      if (!this.#isIdle) await this.#settled.promise;
+      else if (this.#remaining === 0 || !(await this.#receivesAgain())) break;
     }
-    const results = await Promise.all([confirm(), this.#parts.whenLateEnded()]);
-    return results.every(Boolean) && remaining() === 0 ? "drained" : "incomplete";
+    const results = await Promise.all([confirm(), engine?.handlers.lateCalls.whenEnded() ?? true]);
+    return results.every(Boolean) && this.#remaining === 0 ? "drained" : "incomplete";
+  }
+
+  /** Whether all received messages are settled and no handler is running. */
+  get #isIdle(): boolean {
+    const { engine } = this.#parts;
+    return engine === undefined || (engine.handlers.running === 0 && engine.unsettled === 0);
+  }
+
+  /** The number of messages that the application still has to receive, because it has started their batches. */
+  get #remaining(): number {
+    const { engine, queued } = this.#parts;
+    return engine?.handlers.isReceiving === false ? 0 : (engine?.waiting ?? 0) + queued();
   }
 
   /** Resolves with whether the application receives and settles another message of its last batch. */
   async #receivesAgain(): Promise<boolean> {
     const late = deferred<boolean>();
-    const timer = this.#parts.clock.setTimer(NEXT_RECEIVE_MS, () => late.resolve(!this.#parts.isIdle()));
+    const timer = this.#parts.clock.setTimer(NEXT_RECEIVE_MS, () => late.resolve(!this.#isIdle));
     const again = await Promise.race([this.#settled.promise.then(() => true), late.promise]);
     timer.cancel();
     return again;

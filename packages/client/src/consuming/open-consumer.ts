@@ -3,7 +3,6 @@ import { Backoff, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { type SchemaAhead, schemaAhead } from "../context/latest-schema.ts";
 import { RetryTimer } from "../context/retry-timer.ts";
-import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import {
   InvalidConfigurationError,
   isMissingTopic,
@@ -15,6 +14,7 @@ import { FlushTimer } from "../kit/flush-timer.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { isScalable } from "../messages/parse-topic.ts";
 import { negotiatorOf } from "../schema/negotiator.ts";
+import type { CreateEngine } from "./consumer-engine.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import { type Gap, gapOf } from "./options/gap.ts";
 import type { StreamLink } from "./options/stream-link.ts";
@@ -27,11 +27,9 @@ import {
   type StartPosition,
 } from "./partition/position/start-position.ts";
 import type { ConsumedPartition } from "./partition/wire/partition-scope.ts";
-import { LetterProducers, type OpenLetterProducer } from "./subscription/letters/letter-producers.ts";
-import { Letters } from "./subscription/letters/letters.ts";
-import { topicSource } from "./subscription/topics/consumed-topics.ts";
+import { type TopicKinds, topicSource } from "./subscription/topics/consumed-topics.ts";
 import type { CheckedPartitions, PartitionSource } from "./subscription/topics/consumer-partitions.ts";
-import type { Partition, SegmentSupport, TopicSource } from "./subscription/topics/topic-source.ts";
+import type { Partition, TopicSource } from "./subscription/topics/topic-source.ts";
 import { SubscriptionConsumer } from "./subscription-consumer.ts";
 
 /** Delays in ms after which a stream consumer tries again to subscribe to a segment of another consumer. */
@@ -39,17 +37,15 @@ const TAKEN_RETRY = { initialMs: 50, maxMs: 1000 };
 /** Attempts after which the other consumer probably keeps its segment. A handover takes 30 seconds at most. */
 const TAKEN_ATTEMPTS = 60;
 
-export interface OpenConsumerOptions {
+export interface OpenConsumerOptions extends TopicKinds {
   /** The start position of a non-durable subscription. */
   readonly start?: StartPosition;
   /** The stored positions of a reader, which take precedence. */
   readonly stored?: Positions | undefined;
   /** Whether `start` can name a message although the topic has several partitions. Default false. */
   readonly sharesStartId?: boolean;
-  readonly segments: SegmentSupport;
-  readonly openLetterProducer: OpenLetterProducer;
-  /** Undefined for a reader. */
-  readonly beginTransaction?: BeginTransaction;
+  /** Undefined for a view. */
+  readonly createEngine?: CreateEngine | undefined;
   readonly link?: StreamLink | undefined;
   /** Called with a consumer that has a listener, which can run before `opened` settles. */
   onListening?(consumer: SubscriptionConsumer, opened: Promise<void>): void;
@@ -66,14 +62,12 @@ export async function openConsumer(
   open: OpenConsumerOptions,
 ): Promise<SubscriptionConsumer> {
   open.link?.signal.throwIfAborted();
-  const producers = new LetterProducers(open.openLetterProducer, options.schema?.info, context);
   const consumerName = options.consumerName ?? randomName(context);
-  const letters = new Letters(options, producers, consumerName, context);
   const { start, stored } = open;
   const onGap = (gap: Gap): void => consumer.onGap(gap);
-  const topics = await topicSource(context, options, { consumerName, start, stored, onGap }, open.segments);
+  const topics = await topicSource(context, options, { consumerName, start, stored, onGap }, open);
   const source = new OpeningSource(context, options, open, { topics, consumerName });
-  const consumer: SubscriptionConsumer = new SubscriptionConsumer(context, options, { ...open, source, letters });
+  const consumer: SubscriptionConsumer = new SubscriptionConsumer(context, options, { ...open, source, consumerName });
   if (open.link !== undefined) consumer.link(open.link);
   const opened = consumer.open();
   if (options.messageListener !== undefined) open.onListening?.(consumer, opened);

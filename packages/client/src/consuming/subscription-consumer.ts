@@ -1,7 +1,6 @@
-import { deferred, keepUnwrapped, observed, type ReceiverObserver, warnAloud } from "@pulsewire/runtime";
+import { deferred, keepUnwrapped, observed, type ReceiverObserver } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
-import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import {
   AlreadyClosedError,
@@ -15,12 +14,12 @@ import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { BlockedKey } from "../observability/blocked-key.ts";
 import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/consumer-stats.ts";
-import { LASTING_MS } from "../observability/stalls.ts";
+import { observeConsumer } from "../observability/test-observer.ts";
 import { checkOptions, isStrayArgument, trueOrFalse } from "../options/check-options.ts";
-import { Draining, within } from "./draining.ts";
+import type { ConsumerEngine, CreateEngine } from "./consumer-engine.ts";
+import { Draining } from "./draining.ts";
 import { awaitingCalls } from "./engine/awaiting-calls.ts";
-import { ConsumerCore } from "./engine/consumer-core.ts";
-import { type Handler, runHandler, startListener } from "./handling/handler-work.ts";
+import type { Handler } from "./handling/handler-work.ts";
 import { messagesUntilClosed } from "./handling/messages-until-closed.ts";
 import { resolveBatchPolicy } from "./options/batch-receive-policy.ts";
 import {
@@ -29,6 +28,7 @@ import {
   type CloseResult,
   type DrainOptions,
   resolveDrainMs,
+  within,
 } from "./options/close-options.ts";
 import type {
   AcknowledgeOptions,
@@ -44,7 +44,7 @@ import type {
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import type { Gap } from "./options/gap.ts";
 import type { ReconsumeOptions } from "./options/reconsume-options.ts";
-import { type RunBatchesOptions, type RunOptions, resolveRunOptions } from "./options/run-options.ts";
+import type { RunBatchesOptions, RunOptions } from "./options/run-options.ts";
 import type { StreamHost, StreamLink } from "./options/stream-link.ts";
 import type { ReceivedMessage } from "./partition/entries/received-message.ts";
 import type { PartitionConsumer, SubscriptionSink } from "./partition/partition-consumer.ts";
@@ -53,7 +53,7 @@ import type { EndMarks } from "./partition/topic-end.ts";
 import type { ConsumedPartition } from "./partition/wire/partition-scope.ts";
 import { ConsumerHooks } from "./subscription/consumer-hooks.ts";
 import { Inbox } from "./subscription/inbox.ts";
-import type { Letters } from "./subscription/letters/letters.ts";
+import { PartitionQueue } from "./subscription/partition-queue.ts";
 import { NO_OPTIONS } from "./subscription/receive-queue.ts";
 import { ConsumerPartitions, type PartitionSource } from "./subscription/topics/consumer-partitions.ts";
 
@@ -61,9 +61,8 @@ const ONE_OBJECT = "put all options into one object, and await the result";
 
 export interface SubscriptionConsumerParts {
   readonly source: PartitionSource;
-  /** The retry and dead-letter topics. The consumer closes their producers when it is closed. */
-  readonly letters: Letters;
-  readonly beginTransaction?: BeginTransaction;
+  readonly consumerName: string;
+  readonly createEngine?: CreateEngine | undefined;
   onClosed(consumer: SubscriptionConsumer): void;
 }
 
@@ -85,7 +84,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   readonly subscription: string;
-  readonly handlers: ConsumerCore["handlers"];
+  readonly handlers: ConsumerEngine["handlers"] | undefined;
   /** Set under `explore`, once the application has this object. */
   observer: ReceiverObserver | undefined;
   readonly #context: ClientContext;
@@ -94,12 +93,16 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   readonly #partitions: ConsumerPartitions;
   readonly #hooks: ConsumerHooks;
   readonly #inbox: Inbox;
-  readonly #core: ConsumerCore;
+  /** Undefined for a view. */
+  readonly #engine: ConsumerEngine | undefined;
+  readonly #endObservation: () => void;
   readonly #stats = new ConsumerStatsRecorder();
   readonly #links = new Set<StreamLink>();
   readonly #endListeners = new Set<() => void>();
   #state: State = { kind: "live" };
   #paused: boolean;
+  /** Number of `for await` loops that are processing a message. */
+  #busyLoops = 0;
   /** Whether a handler that awaits `close` has left its message unsettled. */
   #hasAbandoned = false;
   /** Set while the subscription is being deleted, or a stream finishes before it closes this consumer. Never rejects. */
@@ -118,20 +121,28 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#hooks = hooks;
     const inbox = new Inbox(context, { subscription, hooks, source });
     this.#inbox = inbox;
-    this.#core = new ConsumerCore({
+    this.#engine = parts.createEngine?.({
       context,
       options,
       inbox,
       hooks,
-      letters: parts.letters,
-      beginTransaction: parts.beginTransaction,
-      partitions: { [Symbol.iterator]: () => source.withOpening().values() },
+      source,
+      consumer: this,
+      consumerName: parts.consumerName,
       ownerOf: (target, call) => this.#ownerOf(target, call),
-      onIdle: () => source.demand(),
       onSettled: this.#onSettled,
+      isLive: () => this.#state.kind === "live",
+      throwIfFailed: () => {
+        if (this.#state.kind === "failed") throw this.#endedError();
+      },
     });
-    this.handlers = this.#core.handlers;
-    startListener(this.handlers, this, options, context.warnings);
+    this.handlers = this.#engine?.handlers;
+    this.#endObservation = observeConsumer(context.runtime, {
+      subscription,
+      isBusy: (withOperators) =>
+        this.#busyLoops > 0 || context.turn.isOver || this.handlers?.isBusy(withOperators) === true,
+      listUnsettled: () => this.#engine?.listUnsettled() ?? [],
+    });
     this.#stats.begin(context.runtime.clock.monotonicMs());
   }
 
@@ -142,7 +153,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     } catch (error) {
       if ("closing" in this.#state) throw consumerClosed(this.subscription);
       this.#state = { kind: "closed", closing: Promise.resolve({ drained: false }) };
-      this.#core.end(toPulsarError(error));
+      this.#stopDelivery(toPulsarError(error));
       await this.#partitions.stopFollowing();
       throw error;
     }
@@ -154,7 +165,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       return;
     }
     this.#reportPause();
-    this.#parts.letters.check([...new Set(Array.from(this.#partitions, ({ base }) => base))]);
+    this.#engine?.letters.check([...new Set(Array.from(this.#partitions, ({ base }) => base))]);
     this.#partitions.follow();
     this.#partitions.demand();
     this.#inbox.workers?.wake();
@@ -180,7 +191,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   blockedKeys(): BlockedKey[] {
-    return this.#core.blockedKeys();
+    return this.#engine?.blockedKeys() ?? [];
   }
 
   /** Tells a stream of lasting trouble, until it ends. */
@@ -245,20 +256,20 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   #receive(options: number | ReceiveOptions): Promise<ReceivedMessage> {
-    if (!this.handlers.isReceiving) return this.#context.pace.reject(this.handlers.receivedElsewhere());
+    if (this.handlers?.isReceiving === false) return this.#context.pace.reject(this.handlers.receivedElsewhere());
     return this.#inbox.queue.receive(typeof options === "number" ? { timeoutMs: options } : options);
   }
 
   /** Returns the next message if `receive` would resolve with it at once. */
   poll(): ReceivedMessage | undefined {
-    return this.handlers.isReceiving ? this.#inbox.queue.poll() : undefined;
+    return this.handlers?.isReceiving === false ? undefined : this.#inbox.queue.poll();
   }
 
   batchReceive(policy?: BatchReceivePolicy, ...surplus: unknown[]): Promise<ReceivedMessage[]> {
     this.warnings.surplus("batchReceive", surplus, ONE_OBJECT);
     const receive = (): Promise<ReceivedMessage[]> =>
       this.#context.pace.run(() => {
-        if (!this.handlers.isReceiving) throw this.handlers.receivedElsewhere();
+        if (this.handlers?.isReceiving === false) throw this.handlers.receivedElsewhere();
         const own = policy === undefined ? undefined : resolveBatchPolicy(policy, "the policy of batchReceive");
         return this.#inbox.queue.batchReceive(own ?? this.#options.batchReceivePolicy);
       });
@@ -284,45 +295,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   #run(call: "run" | "runBatches", handler: Handler, options: RunBatchesOptions<unknown>): Promise<void> {
-    const run = (): Promise<void> =>
-      this.#call(async () => {
-        const resolved = resolveRunOptions(call, handler, options, this.#options);
-        if (resolved.transactionTimeoutMs !== undefined) await this.#tryTransaction(resolved.transactionTimeoutMs);
-        // A run that has just been stopped finishes its handlers first.
-        while (this.handlers.stopping !== undefined) await this.handlers.stopping;
-        if (this.#state.kind === "failed") throw this.#endedError();
-        if (this.#state.kind !== "live") return this.#context.pace.wait();
-        this.handlers.throwIfReceiving();
-        if (resolved.signal?.aborted === true) return this.#context.pace.wait();
-        this.#partitions.followWorkers(resolved.concurrency * (resolved.batches?.maxMessages ?? 1));
-        await runHandler(this.handlers, handler, resolved, this.#context.warnings);
-        if (this.#state.kind === "live") await this.#partitions.confirmAcknowledgements();
-      });
+    const run = (): Promise<void> => this.#call(() => this.#neededEngine.run(call, handler, options));
     return this.observer?.run(call, run) ?? run();
-  }
-
-  /** Rejects if the cluster refuses transactions, so that no message uses up its attempts for that reason. */
-  async #tryTransaction(timeoutMs: number): Promise<void> {
-    const lossy = this.topics.find((topic) => topic.startsWith("non-persistent://"));
-    if (lossy !== undefined) {
-      throw new InvalidConfigurationError(
-        `transaction needs persistent topics, and ${lossy} keeps no acknowledgements`,
-      );
-    }
-    const { stalls } = this.#context;
-    const { subscription, topics } = this;
-    const reason = `the consumer of ${subscription} waits for a transaction coordinator before it starts`;
-    const lasts = (): boolean => this.#state.kind === "live";
-    const stall = { kind: "outage", topic: topics[0] ?? "", subscription, reason, ageMs: LASTING_MS, lasts } as const;
-    stalls.after(LASTING_MS, stall, () => lasts() && stalls.report(stall, stall));
-    try {
-      await (await this.#parts.beginTransaction?.(timeoutMs))?.abort();
-      stalls.resolve(stall);
-    } catch (error) {
-      if (this.#state.kind === "live") throw forCaller(error);
-    } finally {
-      stalls.forget(stall);
-    }
   }
 
   [Symbol.asyncIterator](): AsyncGenerator<ReceivedMessage, void, undefined> {
@@ -330,8 +304,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return messagesUntilClosed({
       next: () => this.#receive(NO_OPTIONS),
       cancel: (receive) => this.cancel(receive),
-      onProcessing: (isBusy) => this.handlers.onLoop(isBusy),
+      onProcessing: (isBusy) => this.onLoop(isBusy),
     });
+  }
+
+  /** Called when a `for await` loop starts or ends the processing of a message. */
+  onLoop(isBusy: boolean): void {
+    this.#busyLoops += isBusy ? 1 : -1;
   }
 
   /** Ends a receive without options, if it is still waiting. */
@@ -339,11 +318,27 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#inbox.queue.cancel(receive, new AlreadyClosedError("the loop has ended"));
   }
 
+  /** Tells the broker how far a reader has read. */
+  acknowledgeRead(message: ReceivedMessage): Promise<void> {
+    try {
+      const done = this.#ownerOf(message, "acknowledgeCumulative").acknowledgeRead(message);
+      return this.#hooks.acknowledged("onAcknowledgeCumulative", message, done);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  /** Throws for a view, whose consumer only its interceptors can reach. */
+  get #neededEngine(): ConsumerEngine {
+    if (this.#engine !== undefined) return this.#engine;
+    throw new InvalidConfigurationError("the consumer of a view only reads; use subscribe of a PulsarClient");
+  }
+
   acknowledge(
     message: Message<unknown> | MessageId | readonly (Message<unknown> | MessageId)[],
     options?: AcknowledgeOptions,
   ): Promise<void> {
-    const { acknowledger } = this.#core;
+    const { acknowledger } = this.#neededEngine;
     return (
       this.observer?.step("acknowledge", message, acknowledger.acknowledge.bind(acknowledger, message, options)) ??
       acknowledger.acknowledge(message, options)
@@ -351,7 +346,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   }
 
   acknowledgeCumulative(message: Message<unknown> | MessageId, options?: AcknowledgeOptions): Promise<void> {
-    const { acknowledger } = this.#core;
+    const { acknowledger } = this.#neededEngine;
     return (
       this.observer?.step(
         "acknowledgeCumulative",
@@ -364,7 +359,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   negativeAcknowledge(message: Message<unknown> | MessageId, second?: unknown, third?: unknown): void {
     const advice = "set the consumer's negativeAckRedeliveryDelayMs, or call reconsumeLater(message, { delayMs })";
     this.warnings.second("negativeAcknowledge", second, third, advice);
-    if (this.observer?.isOver() !== true) this.#core.acknowledger.negativeAcknowledge(message);
+    if (this.observer?.isOver() !== true) this.#neededEngine.acknowledger.negativeAcknowledge(message);
   }
 
   async reconsumeLater(message: Message<unknown>, options: ReconsumeOptions = {}): Promise<void> {
@@ -377,13 +372,13 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   #reconsumeLater(message: Message<unknown>, options: ReconsumeOptions, isCumulative: boolean): Promise<void> {
     return observed(this.observer, "wait", () =>
-      this.#core.acknowledger.reconsumeLater(message, options, isCumulative).catch(this.#context.pace.reject),
+      this.#neededEngine.acknowledger.reconsumeLater(message, options, isCumulative).catch(this.#context.pace.reject),
     );
   }
 
   redeliverUnacknowledgedMessages(...surplus: unknown[]): void {
     this.warnings.surplus("redeliverUnacknowledgedMessages", surplus, "call negativeAcknowledge for single messages");
-    this.#core.redeliverUnacknowledged();
+    this.#neededEngine.redeliverUnacknowledged();
   }
 
   pause(options?: PauseOptions): void {
@@ -391,7 +386,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     checkOptions("pause", given, { handlers: true });
     if (given === undefined) this.warnings.surplus("pause", [options], "it pauses all topics until resume");
     this.observer?.onPause(true);
-    if (trueOrFalse("handlers", given?.handlers, false)) this.handlers.setPaused(true);
+    if (trueOrFalse("handlers", given?.handlers, false)) this.handlers?.setPaused(true);
     this.#paused = true;
     for (const partition of this.#partitions.withOpening()) partition.pause();
     this.#reportPause();
@@ -413,7 +408,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#paused = false;
     this.#reportPause();
     for (const partition of this.#partitions.withOpening()) partition.resume();
-    this.handlers.setPaused(false);
+    this.handlers?.setPaused(false);
   }
 
   seek(position: SeekPosition | SeekFunction, options: SeekOptions = {}): Promise<void> {
@@ -509,7 +504,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
 
   /** Stops waiting for the handlers that are among the calls that await `close`. See `awaitingCalls`. */
   stopWaitingFor(calls: string): void {
-    if (this.handlers.stopWaitingFor(calls)) this.#hasAbandoned = true;
+    if (this.handlers?.stopWaitingFor(calls)) this.#hasAbandoned = true;
     this.#onSettled();
   }
 
@@ -532,12 +527,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     const draining = new Draining(
       {
         clock: this.#context.runtime.clock,
-        whenFinished: () => this.handlers.whenFinished(),
-        isIdle: () => this.handlers.running === 0 && this.#core.unsettled === 0,
-        remaining: () => (this.handlers.isReceiving ? this.#core.waiting + this.queuedMessages : 0),
+        engine: this.#engine,
+        queued: () => this.queuedMessages,
         confirm: () => partitions.confirmAcknowledgements(),
-        whenLateEnded: () => this.handlers.lateCalls.whenEnded(),
-        onSlow: () => this.#warnOfSlowHandlers(),
       },
       timeoutMs,
     );
@@ -545,7 +537,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     this.#state = { kind: "draining", draining, closing: closing.promise };
     this.pause();
     for (const partition of partitions.withOpening()) partition.acks.resendLost();
-    this.#core.drain();
+    this.#engine?.onDraining();
+    for (const { messages, repeatsBatches } of partitions.withOpening()) messages.drain(repeatsBatches);
     for (const listener of this.#endListeners) listener();
     this.#inbox.queue.endWhenEmpty(consumerClosed(this.subscription));
     // A batch no longer waits for more messages.
@@ -554,44 +547,31 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return closing.promise;
   }
 
-  /** The client cannot always know whether a handler awaits `close`, so it describes the symptom. */
-  #warnOfSlowHandlers(): void {
-    const running = this.handlers.running + this.handlers.lateCalls.count;
-    if (running === 0) return;
-    this.#context.logger.warn(
-      `${this.subscription}: close({ drain: true }) is waiting for running handlers: ${running}. If one of them waits for this call, call close without await there`,
-    );
-  }
-
   async #closeAfter(draining: Draining): Promise<CloseResult> {
     const outcome = await draining.run();
-    const { count } = this.handlers.lateCalls;
-    if (count > 0) {
-      warnAloud(
-        this.#context.logger,
-        `${this.subscription}: closing the consumer although ${count} calls of the handler still run after their time limit`,
-      );
-    }
-    if (outcome === "late") {
-      const { unsettled } = this.#core;
-      this.#context.logger.warn(
-        `${this.subscription}: closing the consumer although ${unsettled} messages are not finished`,
-      );
-    }
+    this.#engine?.warnOfUnfinished(outcome === "late");
     return this.#end(0, outcome === "drained" && !this.#hasAbandoned);
   }
 
   /** Ends the consumer. Waits at most `finishMs` for messages that are being processed. */
   #end(finishMs: number, drained: boolean): Promise<CloseResult> {
-    this.#core.end(consumerClosed(this.subscription));
+    this.#stopDelivery(consumerClosed(this.subscription));
     for (const listener of this.#endListeners) listener();
-    const finished = this.handlers.whenSettled(finishMs);
+    const finished = this.handlers?.whenSettled(finishMs);
     const partitions = this.#partitions.withOpening();
     const closing = this.#close(finished).then(() => ({
       drained: drained && partitions.every(({ acks }) => !acks.mayHaveLost),
     }));
     this.#state = { kind: finished === undefined ? "closed" : "finishing", closing };
     return closing;
+  }
+
+  /** Starts no more messages, and rejects all receives. */
+  #stopDelivery(error: PulsarError): void {
+    this.#engine?.onClosing();
+    this.#inbox.end(error);
+    this.handlers?.end(error);
+    this.#endObservation();
   }
 
   readonly #onSettled = (): void => {
@@ -604,7 +584,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     if (this.#state.kind === "finishing") this.#state = { ...this.#state, kind: "closed" };
     await this.#partitions.stopFollowing();
     await Promise.all(this.#partitions.withOpening().map((p) => p.close()));
-    await this.#parts.letters.close();
+    await this.#engine?.letters.close();
     this.#context.stalls.forget(this);
     this.#hooks.closed();
     this.#parts.onClosed(this);
@@ -631,7 +611,10 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return {
       stats: this.#stats,
       positionChecks: new WeakMap(),
-      messagesOf: (partition) => this.#core.messagesOf(partition),
+      messagesOf: (partition) => {
+        const queue = new PartitionQueue(partition, this.#inbox);
+        return this.#engine?.messagesOf(queue) ?? queue;
+      },
       waiting: () => this.#inbox.waiting,
       awaited: () => this.#inbox.queue.length === 0 && this.#inbox.waiting > 0,
       paused: () => this.#paused,
@@ -658,7 +641,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   /** Ends the consumer, because it can receive no more messages. */
   #fail(error: PulsarError): void {
     if (this.#state.kind === "live") this.#state = { kind: "failed", error };
-    this.#core.end(error);
+    this.#stopDelivery(error);
     for (const listener of this.#endListeners) listener();
     void this.#partitions.stopFollowing();
   }

@@ -1,6 +1,6 @@
 import { type CallObserver, type Clock, keepUnwrapped, observed, shareIdentity, type Timer } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
-import { asOutage, outageOf } from "../errors/outage.ts";
+import { outageOf } from "../errors/outage.ts";
 import { checkOptions, wholeNumber } from "../options/check-options.ts";
 import type { Transaction, TransactionOptions, TransactionState } from "../transactions/transaction.ts";
 import type { TransactionId } from "../transactions/transaction-id.ts";
@@ -280,22 +280,4 @@ export class CoordinatedTransaction implements Transaction {
 export function resolveTransactionTimeout(options: TransactionOptions | undefined, what = "newTransaction"): number {
   checkOptions(what, options, { timeoutMs: true });
   return wholeNumber("timeoutMs", options?.timeoutMs, 60_000, 1);
-}
-
-/**
- * Returns the transaction, if any. Throws `InvalidConfigurationError` if the value is not a transaction, because the
- * message would otherwise be sent outside the transaction.
- */
-export function checkTransaction(value: unknown): CoordinatedTransaction | undefined {
-  if (value === undefined || value instanceof CoordinatedTransaction) return value;
-  throw new InvalidConfigurationError("transaction must be a transaction created by client.newTransaction");
-}
-
-/**
- * Returns the error for a transaction on a topic that was migrated. The new cluster does not know the transaction, and
- * can have another one with the same id.
- */
-export function migratedError(topic: string): PulsarError {
-  const detail = `${topic} was migrated to another cluster, which has its own transactions; change the serviceUrl to that cluster`;
-  return asOutage(new PulsarError("InvalidTxnStatus", detail), { isPermanent: true });
 }

@@ -2,7 +2,7 @@ import { CommandType } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { tokenAuthentication } from "../auth/authentication.ts";
 import { CoreClient } from "../client.ts";
-import type { PulsarClientOptions } from "../client-options.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import { autoConsumeSchema } from "../schema/auto-schemas.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime, outcome } from "../testing/fixture.ts";

@@ -1,6 +1,6 @@
 import { isBytes, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
-import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
+import { checkTransaction } from "../coordinators/transaction-checks.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError, SchemaError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";

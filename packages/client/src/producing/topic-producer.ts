@@ -2,7 +2,7 @@ import { type CallObserver, isBytes, keepUnwrapped, observed, type TimeLimit } f
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
-import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
+import { checkTransaction } from "../coordinators/transaction-checks.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import { asLateSend } from "../errors/outage.ts";

@@ -2,13 +2,10 @@ import { keepUnwrapped, observed, type ReceiverObserver } from "@pulsewire/runti
 import { messagesUntilClosed } from "../consuming/handling/messages-until-closed.ts";
 import { type OpenConsumerOptions, openConsumer } from "../consuming/open-consumer.ts";
 import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
-import type { StreamLink } from "../consuming/options/stream-link.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import { isLatest } from "../consuming/partition/position/start-position.ts";
-import type { SegmentSupport } from "../consuming/subscription/topics/topic-source.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import type { ClientContext } from "../context/client-context.ts";
-import { InvalidConfigurationError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
@@ -77,7 +74,7 @@ export class TopicReader implements Reader<unknown> {
     // Acknowledge the message only to update the position in the broker's statistics. The reader does not depend on it.
     // Within a batch, this would take time in proportion to the size of the batch for each message.
     if (message.batchIndex + 1 >= message.batchSize || this.queuedMessages === 0) {
-      this.#consumer.acknowledgeCumulative(message).catch(ignoreFailure);
+      this.#consumer.acknowledgeRead(message).catch(ignoreFailure);
     }
     return message;
   }
@@ -104,7 +101,7 @@ export class TopicReader implements Reader<unknown> {
     return messagesUntilClosed({
       next,
       cancel: () => this.#consumer.cancel(receive),
-      onProcessing: (isBusy) => this.#consumer.handlers.onLoop(isBusy),
+      onProcessing: (isBusy) => this.#consumer.onLoop(isBusy),
     });
   }
 
@@ -122,13 +119,18 @@ function ignoreFailure(): void {
   // Ignore the failure, because the reader tracks its own position.
 }
 
+/** What a reader is for. */
+export interface ReaderUse extends Pick<OpenConsumerOptions, "link" | "createEngine"> {
+  /** Whether it fills a table view. Default false. */
+  readonly keepsKeys?: boolean;
+}
+
 /** Opens a reader. Rejects with a `PulsarError` if it cannot be opened. */
 export async function openReader<T>(
   context: ClientContext,
   options: ReaderOptions<T, TopicToRead<T>>,
-  segments: SegmentSupport,
-  owner: Pick<OpenConsumerOptions, "onListening" | "onClosed">,
-  { keepsKeys = false, link }: { keepsKeys?: boolean; link?: StreamLink | undefined } = {},
+  owner: Pick<OpenConsumerOptions, "segments" | "onListening" | "onClosed">,
+  { keepsKeys = false, ...use }: ReaderUse = {},
 ): Promise<TopicReader> {
   let reader: TopicReader | undefined;
   const {
@@ -152,10 +154,8 @@ export async function openReader<T>(
       start,
       stored,
       sharesStartId: ID_FOR_ALL_PARTITIONS in options,
-      segments,
-      openLetterProducer: () => Promise.reject(new InvalidConfigurationError("a reader does not support dead letters")),
       ...owner,
-      link,
+      ...use,
     },
   );
   if (!seeks) return readerOf(consumer);

@@ -4,11 +4,27 @@
  * @module @pulsewire/client/rxjs
  */
 
-export type { ConnectionStatus } from "../connection/connection-status.ts";
-export { type AcknowledgingOptions, acknowledging } from "./acknowledging.ts";
-export type { Delivery } from "./delivery.ts";
-export type { Work } from "./delivery-work.ts";
-export { type MergeMapByKeyOptions, mergeMapByKey } from "./merge-map-by-key.ts";
-export { type MessagesOptions, messages$, type Subscribing } from "./messages.ts";
-export { type Sendable, type SendToOptions, sendTo } from "./send-to.ts";
-export { status$, table$, type ViewClient, type WatchedMessage, type WatchOptions, watch$ } from "./views.ts";
+import { sharedRuntime } from "@pulsewire/runtime";
+import { createNodeClientRuntime } from "@pulsewire/runtime/node";
+import type { PulsarClientOptions } from "../core/client-options.ts";
+import { type LightClient, lightClient } from "./light-client.ts";
+
+export * from "./public-names.ts";
+
+/**
+ * Creates a light client for `watch$`, `table$`, `status$` and `send$`. A page's bundle then contains only the code of the
+ * functions that it imports. The client takes the options of `PulsarClient`, and connects on first use. Throws a
+ * `PulsarError` for an invalid option.
+ *
+ * @example
+ * const client = createClient({ serviceUrl: "wss://example.com/ws/binary" });
+ * watch$(client, { topic: chat }).subscribe(({ value }) => show(value));
+ */
+export function createClient(options: PulsarClientOptions): LightClient;
+export function createClient(options: PulsarClientOptions, ...surplus: unknown[]): LightClient {
+  return lightClient(
+    options,
+    options?.runtime ?? sharedRuntime(options?.serviceUrl) ?? createNodeClientRuntime(),
+    surplus,
+  );
+}

@@ -118,7 +118,7 @@ function sourceOf<T>(source: Consumer<T> | Reader<T>): Source<T> {
 
 function notASource(source: unknown): InvalidConfigurationError {
   return new InvalidConfigurationError(
-    `messages$ accepts a consumer, a reader, or a client and a consumer's options, not ${describe(source)}`,
+    `messages$ accepts a consumer, a reader, or a PulsarClient and a consumer's options, not ${describe(source)}`,
   );
 }
 

@@ -40,7 +40,7 @@ export class PauseWatch {
     if (this.#state === "flowing" || !isLive()) return;
     // The engine reports a slow handler itself.
     const isExplained = (): boolean =>
-      consumer.handlers.running > 0 ||
+      (consumer.handlers?.running ?? 0) > 0 ||
       stalls.list().some((stall) => stall.subscription === subscription && stall.kind === "outage");
     if (this.#state === "stuck" && !isExplained()) {
       const advice = isReader

@@ -1,19 +1,22 @@
 // Streams for views. Readers, table views and the client do the work; these functions only tie them to a subscriber.
-import { type ClientRuntime, inCurrentZone, pause, type Timer } from "@pulsewire/runtime";
+import { inCurrentZone, pause, type Timer } from "@pulsewire/runtime";
 import { Observable, type Subscriber } from "rxjs";
-import type { ConnectionStatus, StatusFeed } from "../connection/connection-status.ts";
+import { createReader } from "../calls/readers.ts";
+import { createTableView } from "../calls/table-views.ts";
+import type { ConnectionStatus } from "../connection/connection-status.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
+import type { ClientCore } from "../core/client-core.ts";
 import { AlreadyClosedError, InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
-import { checkObject, describe, optionalFunction } from "../options/check-options.ts";
-import type { Warnings } from "../options/warnings.ts";
+import { checkObject, optionalFunction } from "../options/check-options.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
 import type { ReaderOptions, ReaderSettings } from "../reading/reader-options.ts";
 import type { TopicReader } from "../reading/topic-reader.ts";
 import type { TableView } from "../table-view/table-view.ts";
 import type { TableViewOptions } from "../table-view/table-view-options.ts";
+import { coreOf, type LightClient, notAClient } from "./light-client.ts";
 
 /** A `PulsarClient`. */
 export interface ViewClient {
@@ -36,12 +39,11 @@ export interface WatchedMessage<T = Uint8Array> extends Message<T> {
   readonly position: string;
 }
 
-/** The members of the client that are not public. */
-interface Client {
-  readonly runtime: ClientRuntime;
-  readonly warnings: Warnings;
-  readonly statusFeed: StatusFeed;
-  readonly hasConnected: boolean;
+/** What a core and a `PulsarClient` both have. These members are not public. */
+type Client = Pick<ClientCore, "runtime" | "warnings" | "statusFeed" | "hasConnected">;
+
+/** A stream calls the methods of a `PulsarClient`, because a subclass or a test can have replaced them. */
+interface FullClient extends Client {
   createReader(options: object, link: StreamLink): Promise<TopicReader>;
   createTableView<T>(options: TableViewOptions<T, TopicToRead<T>>, link: StreamLink): Promise<TableView<T>>;
 }
@@ -62,9 +64,12 @@ const REOPEN_MS = 500;
  * @example
  * watch$(client, { topic: chat }).subscribe(({ value }) => show(value));
  */
-export function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
+export function watch$<T = Uint8Array>(
+  client: ViewClient | LightClient,
+  options: WatchOptions<T>,
+): Observable<WatchedMessage<T>>;
 export function watch$<T>(
-  client: ViewClient,
+  client: ViewClient | LightClient,
   options: WatchOptions<T>,
   ...surplus: unknown[]
 ): Observable<WatchedMessage<T>> {
@@ -74,9 +79,13 @@ export function watch$<T>(
   if ("readerListener" in reading)
     throw new InvalidConfigurationError("watch$ takes no readerListener; subscribe to it instead");
   if (reading.startMessageFromRollbackDurationMs === undefined) reading.startMessageId ??= MessageId.latest;
+  const core = coreOf(client);
   return viewOf(
     own,
-    (link) => own.createReader(reading, link),
+    (link) =>
+      core
+        ? createReader(core, reading as ReaderOptions<T>, { link })
+        : (own as FullClient).createReader(reading, link),
     async (reader, emit, signal) => {
       const report = reader.topic.startsWith("non-persistent://") ? undefined : onPosition;
       report?.(reader.position);
@@ -98,19 +107,20 @@ export function watch$<T>(
  * table$(client, { topic: prices }).subscribe((table) => show(table.get("apple")));
  */
 export function table$<T = Uint8Array>(
-  client: ViewClient,
+  client: ViewClient | LightClient,
   options: TableViewOptions<T, TopicToRead<T>>,
 ): Observable<ReadonlyMap<string, T>>;
 export function table$<T>(
-  client: ViewClient,
+  client: ViewClient | LightClient,
   options: TableViewOptions<T, TopicToRead<T>>,
   ...surplus: unknown[]
 ): Observable<ReadonlyMap<string, T>> {
   const own = clientOf("table$", client, options, surplus);
   const { clock } = own.runtime;
+  const core = coreOf(client);
   return viewOf(
     own,
-    (link) => own.createTableView(options, link),
+    (link) => (core ? createTableView(core, options, link) : (own as FullClient).createTableView(options, link)),
     async (view, emit) => {
       let timer: Timer | undefined;
       let isQuiet = true;
@@ -142,8 +152,8 @@ export function table$<T>(
  * @example
  * status$(client).subscribe(({ state }) => showBanner(state === "disconnected"));
  */
-export function status$(client: ViewClient): Observable<ConnectionStatus>;
-export function status$(client: ViewClient, ...surplus: unknown[]): Observable<ConnectionStatus> {
+export function status$(client: ViewClient | LightClient): Observable<ConnectionStatus>;
+export function status$(client: ViewClient | LightClient, ...surplus: unknown[]): Observable<ConnectionStatus> {
   // `clients.map(status$)` passes an index.
   const { statusFeed } = clientOf("status$", client, {}, typeof surplus[0] === "number" ? [] : surplus);
   return new Observable((to) =>
@@ -198,10 +208,10 @@ async function outlasting<S>(client: Client, signal: AbortSignal, open: () => Pr
 }
 
 function clientOf(name: string, client: unknown, options: unknown, surplus: readonly unknown[]): Client {
-  if (!("statusFeed" in Object(client)))
-    throw new InvalidConfigurationError(`${name} needs a PulsarClient, not ${describe(client)}`);
+  const own = coreOf(client) ?? (client as Client);
+  if (!("statusFeed" in Object(own))) throw notAClient(name, client);
   checkObject(options, `${name} needs options such as { topic }`);
   const call = name === "status$" ? "status$(client)" : `${name}(client, options)`;
-  (client as Client).warnings.anyOf(surplus, `${call} ignores further arguments; write ${call}.subscribe(listener)`);
-  return client as Client;
+  own.warnings.anyOf(surplus, `${call} ignores further arguments; write ${call}.subscribe(listener)`);
+  return own;
 }

@@ -44,7 +44,7 @@ async function readEntries(
   const found = new Map<number, { ledgerId: number; entryId: number }>();
   const options = { topic, cryptoFailureAction: "CONSUME", ...start } as const;
   // Do not use `await using`, because bundlers put its helpers into the code that a page loads at once.
-  const reader = await openReader(context, options, SEGMENT_SUPPORT, { onClosed: () => undefined });
+  const reader = await openReader(context, options, { segments: SEGMENT_SUPPORT, onClosed: () => undefined });
   try {
     while (await reader.hasMessageAvailable()) {
       const message = await reader.readNext(RECEIVE_MS_MAX);

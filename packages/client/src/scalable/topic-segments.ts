@@ -2,7 +2,7 @@ import { Backoff, type Deferred, deferred, pause, TimeLimit } from "@pulsewire/r
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
-import { checkTransaction } from "../coordinators/coordinated-transaction.ts";
+import { checkTransaction } from "../coordinators/transaction-checks.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, PulsarError, toPulsarError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";

@@ -1,7 +1,7 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
-import type { PulsarClientOptions } from "../client-options.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import { type Fixture, startFixture } from "./fixture.ts";
 
 /** A consumer, and a fake broker that delivers chunks. */

@@ -7,7 +7,7 @@ import {
 } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
 import { CoreClient } from "../client.ts";
-import type { PulsarClientOptions } from "../client-options.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import type { PulsarError } from "../errors/errors.ts";
 import { FakeBroker } from "./fake-broker.ts";
 

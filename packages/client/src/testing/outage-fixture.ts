@@ -1,7 +1,7 @@
 import { CommandType } from "@pulsewire/protocol";
 import { type ConnectOptions, type ManualClock, type Network, NetworkError } from "@pulsewire/runtime";
 import { CoreClient } from "../client.ts";
-import type { PulsarClientOptions } from "../client-options.ts";
+import type { PulsarClientOptions } from "../core/client-options.ts";
 import { FakeBroker } from "./fake-broker.ts";
 import { memoryRuntime, outcome } from "./fixture.ts";
 

@@ -13,6 +13,11 @@ export function shareIdentity(type: { readonly prototype: object }, name: string
   Object.defineProperty(type, Symbol.hasInstance, { value: hasInstance });
 }
 
+/** Works like `instanceof` for a class that has called `shareIdentity`, without importing the class. */
+export function hasIdentity<T>(value: unknown, name: string): value is T {
+  return Symbol.for(`pulsewire.${name}`) in Object(value);
+}
+
 /** Returns whether a value is a promise of any library or realm. */
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === "function";

@@ -1,5 +1,6 @@
 import type { FailurePace } from "../../context/failure-pace.ts";
-import { CoordinatedTransaction, checkTransaction } from "../../coordinators/coordinated-transaction.ts";
+import { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
+import { checkTransaction } from "../../coordinators/transaction-checks.ts";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
 import type { MessageId } from "../../messages/message-id.ts";

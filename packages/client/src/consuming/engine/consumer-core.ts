@@ -1,8 +1,8 @@
 import type { UnsettledMessage } from "@pulsewire/runtime";
-import type { PulsarError } from "../../errors/errors.ts";
 import type { BlockedKey } from "../../observability/blocked-key.ts";
 import type { MessageSink } from "../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
+import type { PartitionQueue } from "../subscription/partition-queue.ts";
 import { ConsumerAcknowledger, type Target } from "./consumer-acknowledger.ts";
 import { Handlers, type HandlersParts } from "./handlers.ts";
 import type { MessageParts } from "./loans.ts";
@@ -21,7 +21,6 @@ export class ConsumerCore {
   readonly acknowledger: ConsumerAcknowledger;
   readonly #parts: ConsumerCoreParts;
   readonly #report: UnsettledReport | undefined;
-  readonly #endObservation: (() => void) | undefined;
 
   constructor(parts: ConsumerCoreParts) {
     const { context, options, hooks, inbox, ownerOf } = parts;
@@ -33,13 +32,11 @@ export class ConsumerCore {
     this.#report = report;
     inbox.report = report;
     this.acknowledger = new ConsumerAcknowledger({ options, hooks, report, pace: context.pace, statesOf });
-    this.#endObservation =
-      report && context.runtime.observeUnsettled?.(() => report.marked(this.listUnsettled()), options.subscription);
-    context.runtime.consumers?.add(this);
   }
 
   listUnsettled(): UnsettledMessage[] {
-    return this.#states().flatMap((states) => states.listUnsettled());
+    const messages = this.#states().flatMap((states) => states.listUnsettled());
+    return this.#report?.marked(messages) ?? messages;
   }
 
   /** The number of messages that the application has received but not settled. */
@@ -53,8 +50,8 @@ export class ConsumerCore {
   }
 
   /** Returns the receiver of the messages of a new partition. */
-  messagesOf(partition: PartitionConsumer): MessageSink {
-    return new MessageStates(partition, { engine: this.handlers, ...this.#parts });
+  messagesOf(queue: PartitionQueue): MessageSink {
+    return new MessageStates(queue, { engine: this.handlers, ...this.#parts });
   }
 
   blockedKeys(): BlockedKey[] {
@@ -65,20 +62,14 @@ export class ConsumerCore {
     for (const states of this.#states()) states.redeliverUnacknowledged();
   }
 
-  /** Drops the messages that the application does not have to finish before the consumer closes. */
-  drain(): void {
-    this.#report?.onClosing();
+  onDraining(): void {
+    this.onClosing();
     this.handlers.onDraining();
-    for (const states of this.#states()) states.drain(states.partition.repeatsBatches);
   }
 
-  /** Starts no more messages, and rejects all receives. */
-  end(error: PulsarError): void {
+  /** Called before the consumer ends the receives that wait. */
+  onClosing(): void {
     this.#report?.onClosing();
-    this.#parts.inbox.end(error);
-    this.handlers.end(error);
-    this.#endObservation?.();
-    this.#parts.context.runtime.consumers?.delete(this);
   }
 
   #states(): MessageStates[] {

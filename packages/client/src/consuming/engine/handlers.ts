@@ -28,27 +28,22 @@ export class Handlers implements Engine {
   readonly #waiters = new Set<Waiter>();
   /** The workers of RxJS operators. */
   readonly #operators = new Set<Workers>();
-  readonly #endObservation: (() => void) | undefined;
   #workers: Scheduler | undefined;
   #isPaused = false;
   /** Resolves once the latest workers have stopped and finished. */
   #ended: Promise<void> | undefined;
-  /** Number of `for await` loops of the application that are processing a message. */
-  #busyLoops = 0;
 
   constructor(parts: HandlersParts) {
     const { context } = parts;
     this.#parts = parts;
     this.lateCalls = new LateCalls(context);
-    this.#endObservation = context.runtime.observeWork?.((withOperators) => this.isBusy(withOperators));
   }
 
   /** Returns whether the application's code is processing a message. */
   isBusy(withOperators = false): boolean {
     return (
-      this.running + this.#busyLoops > 0 ||
+      this.running > 0 ||
       this.#workers?.outage.isProbing === true ||
-      this.#parts.context.turn.isOver ||
       (withOperators &&
         [...this.#operators].some((workers) => workers.running().length > 0 || workers.outage.isProbing))
     );
@@ -148,11 +143,6 @@ export class Handlers implements Engine {
     }
   }
 
-  /** Called when a `for await` loop of the application starts or ends the processing of a message. */
-  onLoop(isBusy: boolean): void {
-    this.#busyLoops += isBusy ? 1 : -1;
-  }
-
   /** Ends the turns of an outage. A drain gives their messages up, so later ones of their keys would pass them. */
   onDraining(): void {
     this.#workers?.outage.stop();
@@ -166,7 +156,6 @@ export class Handlers implements Engine {
       slowCalls.close();
       outage.onLeaving();
     }
-    this.#endObservation?.();
   }
 
   /**

@@ -10,6 +10,7 @@ import type { PartitionConsumer } from "../partition/partition-consumer.ts";
 import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
 import type { Inbox } from "../subscription/inbox.ts";
 import type { Letters } from "../subscription/letters/letters.ts";
+import type { PartitionQueue } from "../subscription/partition-queue.ts";
 import { ClaimedLoans } from "./claimed-loans.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
 import { Loan, type Stage, TRANSITIONS } from "./loan.ts";
@@ -36,6 +37,7 @@ export interface MessageParts {
  */
 export class Loans {
   readonly partition: PartitionConsumer;
+  readonly queue: PartitionQueue;
   readonly parts: MessageParts;
   readonly table: LoanTable;
   history: DeliveryHistory = new DeliveryHistory();
@@ -53,15 +55,15 @@ export class Loans {
   readonly comesAgain: boolean;
   /** The number of failed attempts after which one more moves a message to the dead-letter topic. */
   readonly failuresMax: number;
-  /** Whether the consumer is about to leave the partition, so that it accepts and retries no more messages. */
-  isDraining = false;
   /** The memory of the messages that wait outside the receiver queue. */
   heldBytes = 0;
   readonly #firstLife: number;
 
   /** `onDue` is called with the messages whose timers have expired. */
-  constructor(partition: PartitionConsumer, parts: MessageParts, onDue: (due: readonly Loan[]) => void) {
+  constructor(queue: PartitionQueue, parts: MessageParts, onDue: (due: readonly Loan[]) => void) {
+    const { partition } = queue;
     const { options, redelivery } = partition;
+    this.queue = queue;
     this.partition = partition;
     this.parts = parts;
     this.#firstLife = partition.life;
@@ -72,6 +74,11 @@ export class Loans {
     this.comesAgain = this.canRedeliver && options.durable;
     this.timesOut = this.canRedeliver && ackTimeoutMsOf(options, 0) !== undefined;
     this.failuresMax = options.deadLetterPolicy?.maxRedeliverCount ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Whether the consumer is about to leave the partition, so that it accepts and retries no more messages. */
+  get isDraining(): boolean {
+    return this.queue.isDraining;
   }
 
   /** Opens the loan of a message that is in the receiver queue or with the application. */
@@ -170,7 +177,7 @@ export class Loans {
   /** Releases the picked messages in the receiver queue. Returns their number. */
   releaseQueued(picked: (message: ReceivedMessage) => boolean): number {
     const { queue } = this.parts.inbox;
-    const queued = queue.discard((message) => message.entry.owner === this.partition && picked(message));
+    const queued = this.queue.remove(picked);
     const claimed = Array.from(this.claimed, ({ message }) => message as ReceivedMessage).filter(picked);
     for (const message of claimed) queue.unclaim(message);
     for (const { note } of [...queued, ...claimed]) if (note instanceof Loan) this.enter(note, "released");
@@ -289,6 +296,6 @@ export class Loans {
 
   *queued(): Generator<ReceivedMessage> {
     for (const { message } of this.claimed) yield message as ReceivedMessage;
-    for (const message of this.parts.inbox.queue.messages) if (message.entry.owner === this.partition) yield message;
+    yield* this.queue.queued();
   }
 }

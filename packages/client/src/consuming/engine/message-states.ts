@@ -1,14 +1,15 @@
 import type { UnsettledMessage } from "@pulsewire/runtime";
-import { type CoordinatedTransaction, migratedError } from "../../coordinators/coordinated-transaction.ts";
+import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
+import { migratedError } from "../../coordinators/transaction-checks.ts";
 import { switchedError } from "../../errors/errors.ts";
 import type { ReconsumeOptions } from "../options/reconsume-options.ts";
-import { UNCONFIRMED } from "../partition/acknowledging/ack-tracker.ts";
 import { type AckPlace, compareEntries, comparePlaces } from "../partition/entries/places.ts";
 import { type MessageOwner, type MessageSink, ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
 import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
 import { retryDelayMs } from "../subscription/letters/letter.ts";
 import type { LetterCause } from "../subscription/letters/letter-reason.ts";
+import { isOfStartedBatch, type PartitionQueue } from "../subscription/partition-queue.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
 import { FailedMessages, REASONS } from "./failed-messages.ts";
 import { type FailureCause, Loan, type Pending, type Processor } from "./loan.ts";
@@ -58,12 +59,12 @@ export class MessageStates implements MessageSink {
   /** Whether a handler has ever got a transaction from the consumer. */
   #isManaging = false;
 
-  constructor(partition: PartitionConsumer, parts: MessageParts) {
-    this.partition = partition;
+  constructor(queue: PartitionQueue, parts: MessageParts) {
+    this.partition = queue.partition;
     this.engine = parts.engine;
     this.hooks = parts.hooks;
     this.#parts = parts;
-    this.#loans = new Loans(partition, parts, (due) => this.failures.onDue(due));
+    this.#loans = new Loans(queue, parts, (due) => this.failures.onDue(due));
     this.#byId = this.#loans.canRedeliver && !this.#loans.comesAgain ? new WeakMap() : undefined;
     this.watch = new SubscriptionWatch(this.#loans);
     this.failures = new FailedMessages(this.#loans, this.watch);
@@ -103,7 +104,7 @@ export class MessageStates implements MessageSink {
     const mayBeEarly = !loans.isShared || first.entry.metadata.txnidLeastBits !== undefined;
     const delays = mayBeEarly && this.partition.base === this.partition.options.retryPolicy?.retryLetterTopic;
     if (!isRepeated && !delays) {
-      inbox.push(messages);
+      loans.queue.deliver(messages);
       return;
     }
     // Any consumer's abort redelivers whole batches, or all unacknowledged messages, although this one still has them.
@@ -112,7 +113,7 @@ export class MessageStates implements MessageSink {
     for (const queued of mayBeQueued ? inbox.messagesOf(first.entry) : []) this.#loanOf(queued);
     const delayMs = delays ? retryDelayMs(first, context.runtime.clock.now()) : 0;
     const fresh = messages.filter((message) => this.#admits(message, delayMs));
-    if (fresh.length > 0) inbox.push(fresh, isUnasked);
+    if (fresh.length > 0) loans.queue.deliver(fresh, isUnasked);
     if (fresh.length < messages.length) this.partition.skipped(messages.length - fresh.length);
   }
 
@@ -168,7 +169,7 @@ export class MessageStates implements MessageSink {
   onEnded(): void {
     this.#loans.rewinding.clear();
     this.#loans.timers.clear();
-    this.#loans.isDraining = true;
+    this.#loans.queue.onEnded();
     for (const loan of this.#loans.table.all()) this.#loans.enter(loan, "released");
   }
 
@@ -180,11 +181,10 @@ export class MessageStates implements MessageSink {
    */
   drain(finishesBatches: boolean): void {
     const loans = this.#loans;
-    loans.isDraining = true;
+    loans.queue.isDraining = true;
     const all = loans.table.all();
     this.failures.retry(all.filter((loan) => this.failures.isExhausted(loan)));
-    const isStarted = ({ entry, batchSize }: ReceivedMessage): boolean =>
-      finishesBatches && batchSize > 1 && entry.started.count > 0;
+    const isStarted = (message: ReceivedMessage): boolean => finishesBatches && isOfStartedBatch(message);
     // A message must not start without the earlier ones of its key.
     const ordered = all.flatMap(({ processor, message }) => (processor?.orderedByKey && message) || []);
     const last = ordered.filter(isStarted).sort(comparePlaces).at(-1);
@@ -197,10 +197,8 @@ export class MessageStates implements MessageSink {
   /** Records a message that leaves the receiver queue for the application. */
   taken(message: ReceivedMessage): void {
     const loans = this.#loans;
-    this.partition.observer.started(message);
-    this.partition.taken(message);
+    loans.queue.taken(message);
     this.#byId?.set(message.messageId, message);
-    message.entry.started.count++;
     loans.unsettle(message);
     if (message.note === undefined && !loans.timesOut && message.entry.redeliveryCount < loans.failuresMax) return;
     const loan = this.#loanOf(message);
@@ -358,7 +356,7 @@ export class MessageStates implements MessageSink {
 
   acknowledge(target: AckPlace): Promise<void> {
     const loans = this.#loans;
-    if (loans.isOfOldCluster(target)) return this.#dropOld();
+    if (loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
     this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
     const running = target instanceof ReceivedMessage ? undefined : loans.table.get(target);
     const delivery = running?.isInProgress ? running.place : target;
@@ -371,13 +369,12 @@ export class MessageStates implements MessageSink {
   }
 
   acknowledgeCumulative(target: AckPlace): Promise<void> {
-    if (this.#loans.isOfOldCluster(target)) return this.#dropOld();
+    if (this.#loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
     const { acknowledger, delivered, options } = this.partition;
+    if (options.isReader) return this.partition.acknowledgeRead(target);
     const place = delivered.complete(target);
-    const skips = this.#skipsMessages(place);
-    // A reader acknowledges a message before the application has processed it, so this changes no state.
-    if (options.isReader) return skips ? acknowledger.acknowledge(place) : acknowledger.acknowledgeCumulative(place);
-    if (skips) return Promise.all(this.#upTo(place).map((one) => this.acknowledge(one))).then(() => undefined);
+    if (this.#skipsMessages(place))
+      return Promise.all(this.#upTo(place).map((one) => this.acknowledge(one))).then(() => undefined);
     const sent = acknowledger.acknowledgeCumulative(place);
     this.#loans.acknowledgedUpTo(place);
     return sent;
@@ -499,11 +496,6 @@ export class MessageStates implements MessageSink {
     // After a seek, an acknowledgement would apply to the new delivery of the message.
     if (loan.isOver && message.entry.generation < this.#validFrom) return;
     await (cumulative ? this.acknowledgeCumulative(message) : this.#loans.acknowledge(message));
-  }
-
-  /** Returns the result of an acknowledgement for another cluster. A migration leaves no backlog there. */
-  #dropOld(): Promise<void> {
-    return this.partition.isMigrated ? UNCONFIRMED : this.partition.acks.drop();
   }
 
   /** Returns whether a delivery goes to the receiver queue. Rejects duplicates, and holds a retry that is not due. */

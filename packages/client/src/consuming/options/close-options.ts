@@ -1,3 +1,4 @@
+import { type Clock, deferred } from "@pulsewire/runtime";
 import { checkOptions, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
 
 /** Time in ms after the limit of a drain in which a working broker confirms the close. */
@@ -37,4 +38,11 @@ export function resolveDrainMs(options: CloseOptions | undefined, otherwiseMs: n
   const drain = trueOrFalse("drain", options?.drain, false);
   const timeoutMs = wholeNumber("timeoutMs", options?.timeoutMs, otherwiseMs);
   return drain ? timeoutMs : undefined;
+}
+
+/** Resolves with the result of a drain, or with `drained: false` after a time. */
+export function within(clock: Clock, timeoutMs: number, draining: Promise<CloseResult>): Promise<CloseResult> {
+  const late = deferred<CloseResult>();
+  const timer = clock.setTimer(timeoutMs, () => late.resolve({ drained: false }), { keepAlive: true });
+  return Promise.race([draining, late.promise]).finally(() => timer.cancel());
 }

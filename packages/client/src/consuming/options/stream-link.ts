@@ -16,7 +16,7 @@ export interface StreamHost {
     readonly topics: readonly string[];
     readonly isReader: boolean;
     readonly queuedMessages: number;
-    readonly handlers: { readonly running: number };
+    readonly handlers: { readonly running: number } | undefined;
   };
   readonly context: ClientContext;
   /** Each is called when the consumer begins to drain, closes or fails. */

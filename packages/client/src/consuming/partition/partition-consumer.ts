@@ -23,12 +23,13 @@ import { negotiatorOf, type Reading } from "../../schema/negotiator.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { gapOf } from "../options/gap.ts";
 import { isShared } from "../options/subscription-type.ts";
-import { AckTracker } from "./acknowledging/ack-tracker.ts";
+import { AckTracker, UNCONFIRMED } from "./acknowledging/ack-tracker.ts";
 import { DeliveredEntries } from "./acknowledging/delivered-entries.ts";
 import { OpenChunks } from "./acknowledging/open-chunks.ts";
 import { PartitionAcknowledger } from "./acknowledging/partition-acknowledger.ts";
 import { Redelivery } from "./acknowledging/redelivery.ts";
 import { SplitBatches } from "./acknowledging/split-batches.ts";
+import type { AckPlace } from "./entries/places.ts";
 import type { MessageSink, ReceivedMessage } from "./entries/received-message.ts";
 import { MessageIntake } from "./intake/message-intake.ts";
 import { DurableGuard } from "./position/durable-guard.ts";
@@ -259,6 +260,21 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.demand();
   }
 
+  /** Acknowledges up to a message of a reader. The application has yet to process it, so no message changes its state. */
+  acknowledgeRead(target: AckPlace): Promise<void> {
+    if ((target.life ?? this.life) !== this.life) return this.dropOldAcknowledgement();
+    const { acknowledger } = this;
+    const place = this.delivered.complete(target);
+    return acknowledger.splitsMessage(place)
+      ? acknowledger.acknowledge(place)
+      : acknowledger.acknowledgeCumulative(place);
+  }
+
+  /** Returns the result of an acknowledgement for another cluster. A migration leaves no backlog there. */
+  dropOldAcknowledgement(): Promise<void> {
+    return this.isMigrated ? UNCONFIRMED : this.acks.drop();
+  }
+
   dataKeyOf(message: ReceivedMessage): Promise<DataKey> {
     return this.#intake.opener.dataKeyOf(message.entry.metadata);
   }
@@ -385,7 +401,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   onActiveChange(active: boolean): void {
     this.active = active;
-    if (!active) this.messages.onLost(true);
+    if (!active) this.messages.onLost?.(true);
     this.#scope.sink.onActiveChange(this, active);
   }
 
@@ -400,7 +416,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.active = false;
     if (this.#state.kind !== "live") return;
     this.acks.onLost(isOrderly);
-    this.messages.onLost(isOrderly);
+    this.messages.onLost?.(isOrderly);
     // Another topic of the same name could answer an entry's request for its schema.
     if (this.#gaps !== undefined) this.#intake.opener.clear();
     if (this.#seeker.onDetached(detachment)) return;
@@ -419,7 +435,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.redelivery.clear();
     this.#place.onForgotten();
     const dropped = this.#intake.opener.clear() + this.messages.discard(() => true);
-    this.messages.onRedelivering();
+    this.messages.onRedelivering?.();
     return dropped;
   }
 
@@ -435,7 +451,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.#openChunks.clear();
     const dropped = this.dropReceived();
     if (attached) this.permits.onReleased(dropped);
-    this.messages.onMoved();
+    this.messages.onMoved?.();
   }
 
   onMigrated(): void {
@@ -472,7 +488,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     if (connection === undefined) return;
     const detail = `${this.topic}: ${reason}`;
     this.#wire.detach();
-    this.messages.onLost(true);
+    this.messages.onLost?.(true);
     // Close the broker's consumer first, so that no more commands arrive for this attachment.
     await this.#wire.close(connection);
     this.#attachment.detached({ error: connectionLost(detail) }, atOnce);

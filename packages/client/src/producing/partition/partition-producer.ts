@@ -7,7 +7,7 @@ import type { WatchedSends } from "../../context/broker-watch.ts";
 import type { ClientContext } from "../../context/client-context.ts";
 import { retrying } from "../../context/retry.ts";
 import { offerToWrite } from "../../context/schema-offers.ts";
-import { checkTransaction, migratedError } from "../../coordinators/coordinated-transaction.ts";
+import { checkTransaction, migratedError } from "../../coordinators/transaction-checks.ts";
 import type { EntryEncryptor } from "../../crypto/entry-encryptor.ts";
 import { forCaller } from "../../errors/caller-errors.ts";
 import {

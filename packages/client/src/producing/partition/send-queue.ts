@@ -3,7 +3,7 @@ import { type Deferred, deferred, Ring } from "@pulsewire/runtime";
 import { isPulsar2 } from "../../connection/broker-abilities.ts";
 import { timedOut } from "../../connection/disconnection.ts";
 import type { FailurePace } from "../../context/failure-pace.ts";
-import { checkTransaction } from "../../coordinators/coordinated-transaction.ts";
+import { checkTransaction } from "../../coordinators/transaction-checks.ts";
 import type { PulsarError } from "../../errors/errors.ts";
 import { asLateSend } from "../../errors/outage.ts";
 import { type ChunkedEntry, droppedChunkError } from "./chunked-entry.ts";

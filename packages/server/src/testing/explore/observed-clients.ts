@@ -245,7 +245,7 @@ function receiverOf(state: ReceiverState, index: number, owner: ClientOwner | un
     hasPattern: state.hasPattern,
     index,
     owner,
-    mode: state.handlers.isReceiving ? "pulls" : "is called",
+    mode: state.handlers?.isReceiving === false ? "is called" : "pulls",
     isClosed: false,
     isPaused: false,
     waiting: 0,

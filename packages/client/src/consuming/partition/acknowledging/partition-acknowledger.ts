@@ -1,4 +1,4 @@
-import { migratedError } from "../../../coordinators/coordinated-transaction.ts";
+import { migratedError } from "../../../coordinators/transaction-checks.ts";
 import { switchedError } from "../../../errors/errors.ts";
 import type { TransactionId } from "../../../transactions/transaction-id.ts";
 import type { AckPlace } from "../entries/places.ts";

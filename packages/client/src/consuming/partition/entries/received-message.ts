@@ -36,11 +36,11 @@ export interface MessageSink {
   /** Records a message that leaves the receiver queue for the application. */
   taken(message: ReceivedMessage): void;
   /** Called when the consumer is detached or inactive. `isOrderly` tells whether its connection is still open. */
-  onLost(isOrderly: boolean): void;
+  onLost?(isOrderly: boolean): void;
   /** Called before the broker delivers all unacknowledged messages again. */
-  onRedelivering(): void;
+  onRedelivering?(): void;
   /** Called when all earlier messages have lost their meaning, after a seek or a migration. */
-  onMoved(): void;
+  onMoved?(): void;
   /** Called when the partition's consumer has ended. */
   onEnded(): void;
 }

@@ -5,25 +5,28 @@ import { retrying } from "../../../context/retry.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
 import { isScalable } from "../../../messages/parse-topic.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
-import { isOwnLetterTopic } from "../../options/letter-options.ts";
-import type { TopicsPattern } from "../../options/topics-pattern.ts";
-import { TopicDiscovery } from "./topic-discovery.ts";
 import type { Partition, SegmentSourceOptions, SegmentSupport, TopicSource } from "./topic-source.ts";
+
+/** What a consumer needs for other topics than regular ones with a name. */
+export interface TopicKinds {
+  readonly segments: SegmentSupport;
+  /** The topics of the consumer's pattern, if it has one. */
+  readonly matching?: TopicSource | undefined;
+}
 
 /** Resolves with the source of a consumer's topics. */
 export async function topicSource(
   context: ClientContext,
   options: ResolvedConsumerOptions,
   open: Pick<SegmentSourceOptions, "consumerName" | "start" | "stored" | "onGap">,
-  segments: SegmentSupport,
+  { segments, matching }: TopicKinds,
 ): Promise<TopicSource> {
-  const { topicsPattern, topics } = options;
+  const { topics } = options;
   if (topics.some(isScalable)) {
     const regular = new ListedTopics(context, { ...options, topics: topics.filter((topic) => !isScalable(topic)) });
     return segments.withSegments({ ...open, context, options }, regular);
   }
-  if (topicsPattern === undefined) return new ListedTopics(context, options);
-  return new MatchingTopics(context, options, topicsPattern);
+  return matching ?? new ListedTopics(context, options);
 }
 
 /** Topics given by name. The number of their partitions can increase. */
@@ -52,47 +55,11 @@ class ListedTopics implements TopicSource {
   }
 }
 
-/** Topics that match a pattern, and also topics given by name, such as a retry topic. */
-class MatchingTopics implements TopicSource {
-  readonly isComplete = true;
-  readonly #context: ClientContext;
-  readonly #options: ResolvedConsumerOptions;
-  readonly #discovery: TopicDiscovery;
-  #check: () => void = () => undefined;
-
-  constructor(context: ClientContext, options: ResolvedConsumerOptions, pattern: TopicsPattern) {
-    this.#context = context;
-    this.#options = options;
-    const everyMs = options.patternAutoDiscoveryPeriodMs;
-    this.#discovery = new TopicDiscovery({ context, pattern, everyMs, onTopics: () => this.#check() });
-  }
-
-  async find(first: boolean): Promise<Partition[]> {
-    if (first) await this.#discovery.load();
-    const named = await findPartitions(this.#context, this.#options.topics, first);
-    const names = new Set(named.map((p) => p.topic));
-    const matching = this.#discovery.topics.filter(
-      (topic) => !names.has(topic) && !isOwnLetterTopic(this.#options, topic),
-    );
-    return [...matching.map(partitionOf), ...named];
-  }
-
-  start(check: () => void): void {
-    this.#check = check;
-    this.#discovery.start();
-  }
-
-  close(): Promise<void> {
-    return this.#discovery.close();
-  }
-}
-
-function partitionOf(topic: string): Partition {
-  const name = TopicName.parse(topic);
-  return { base: name.partitionedTopicName, topic, index: name.partitionIndex };
-}
-
-async function findPartitions(context: ClientContext, topics: readonly string[], first: boolean): Promise<Partition[]> {
+export async function findPartitions(
+  context: ClientContext,
+  topics: readonly string[],
+  first: boolean,
+): Promise<Partition[]> {
   const lists = await Promise.all(
     topics.map(async (base): Promise<Partition[]> => {
       const name = TopicName.parse(base);

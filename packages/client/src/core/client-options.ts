@@ -1,11 +1,11 @@
 import type { ClientRuntime, ClientTlsOptions } from "@pulsewire/runtime";
 import { ERRORS_ONLY, guardedLogger, type Logger } from "@pulsewire/runtime";
-import { type Authentication, checkAuthentication } from "./auth/authentication.ts";
-import type { ConnectionChange } from "./connection/connection-change.ts";
-import { parseServiceUrl, type ServiceHost, type ServiceUrl } from "./connection/service-url.ts";
-import { InvalidConfigurationError } from "./errors/errors.ts";
-import type { ServiceUrlProvider } from "./failover/service-url-provider.ts";
-import type { Telemetry } from "./observability/telemetry.ts";
+import { type Authentication, checkAuthentication } from "../auth/authentication.ts";
+import type { ConnectionChange } from "../connection/connection-change.ts";
+import { parseServiceUrl, type ServiceHost, type ServiceUrl } from "../connection/service-url.ts";
+import { InvalidConfigurationError } from "../errors/errors.ts";
+import type { ServiceUrlProvider } from "../failover/service-url-provider.ts";
+import type { Telemetry } from "../observability/telemetry.ts";
 import {
   checkObject,
   knownOptions,
@@ -13,8 +13,8 @@ import {
   optionalText,
   trueOrFalse,
   wholeNumber,
-} from "./options/check-options.ts";
-import { checkTls } from "./options/check-tls.ts";
+} from "../options/check-options.ts";
+import { checkTls } from "../options/check-tls.ts";
 
 /**
  * Options of `new PulsarClient`. Needs `serviceUrl` or `serviceUrlProvider`.

@@ -1,6 +1,6 @@
-import type { Disconnection } from "./connection/disconnection.ts";
-import type { BlockedKey } from "./observability/blocked-key.ts";
-import type { Stall } from "./observability/stall.ts";
+import type { Disconnection } from "../connection/disconnection.ts";
+import type { BlockedKey } from "../observability/blocked-key.ts";
+import type { Stall } from "../observability/stall.ts";
 
 /** The result of `client.health()`. */
 export interface ClientHealth {

@@ -1,0 +1,90 @@
+import type { LetterProducerOptions } from "../consuming/subscription/letters/letter-producers.ts";
+import type { ClientCore, Purpose } from "../core/client-core.ts";
+import { loaded } from "../kit/loaded.ts";
+import type { MessageId } from "../messages/message-id.ts";
+import type { SendOptions } from "../messages/producer-message.ts";
+import { type OpenSegments, openProducer } from "../producing/open-producer.ts";
+import type { Producer } from "../producing/options/producer.ts";
+import {
+  type ProducerOptions,
+  type ResolvedProducerOptions,
+  resolveProducerOptions,
+} from "../producing/options/producer-options.ts";
+import {
+  isDefinition,
+  producerOptionsOf,
+  type TopicToWrite,
+  type ValueToSend,
+} from "../producing/options/topic-definition.ts";
+import { Sender } from "../producing/sender.ts";
+import type { TopicProducer } from "../producing/topic-producer.ts";
+
+/** Loads the code for scalable topics on demand, because few applications have them. */
+const openSegments: OpenSegments = async (context, options, stats) => {
+  const { TopicSegments } = await loaded(context.runtime, import("../scalable/topic-segments.ts"));
+  return TopicSegments.open(context, options, stats);
+};
+
+export function createProducer<T>(
+  core: ClientCore,
+  options: ProducerOptions<T, TopicToWrite<T>>,
+): Promise<Producer<T>> {
+  return core.create(() => {
+    const resolved = resolveProducerOptions(producerOptionsOf(options), core.context.runtime.codec.compressions);
+    const key = isDefinition(options.topic) ? options.topic.key : undefined;
+    // A standby can wait for as long as its service runs.
+    return core.track(open(core, Object.assign(resolved, { key })), () => resolved.queued.size === 0);
+  });
+}
+
+export function send<T>(
+  core: ClientCore,
+  topic: TopicToWrite<T>,
+  value: ValueToSend<T> | null,
+  options: SendOptions | undefined,
+): Promise<MessageId> {
+  const sender = core.sender ?? startSender(core);
+  return (
+    core.context.observer?.step("send", value, sender.send.bind(sender, topic, value, options)) ??
+    sender.send(topic, value, options)
+  );
+}
+
+function startSender(core: ClientCore): Sender {
+  return core.useSender(
+    new Sender(core.context, (options) => openHelper(core, options, "send"), core.producerIdleTimeoutMs),
+  );
+}
+
+export function openLetterProducer(
+  core: ClientCore,
+  { topic, initialSubscriptionName, schema }: LetterProducerOptions,
+): Promise<TopicProducer> {
+  const options = {
+    topic,
+    batchingEnabled: false,
+    chunkingEnabled: true,
+    blockIfQueueFull: true,
+    ...(initialSubscriptionName === undefined ? {} : { initialSubscriptionName }),
+    ...(schema === undefined ? {} : { schema }),
+  };
+  return core.call(() => {
+    const resolved = resolveProducerOptions(producerOptionsOf(options), core.context.runtime.codec.compressions);
+    return core.whileOpen(openHelper(core, resolved, "letters"), () => false);
+  });
+}
+
+/** Unlike `createProducer`, this still works while the client closes, because a running handler can need it. */
+async function openHelper(
+  core: ClientCore,
+  options: ResolvedProducerOptions,
+  purpose: Purpose,
+): Promise<TopicProducer> {
+  const producer = await open(core, options);
+  core.add(producer, purpose);
+  return producer;
+}
+
+function open(core: ClientCore, options: ResolvedProducerOptions): Promise<TopicProducer> {
+  return openProducer(core.context, options, openSegments, core.remove);
+}

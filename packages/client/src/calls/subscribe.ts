@@ -1,0 +1,55 @@
+import { ConsumerEngine } from "../consuming/consumer-engine.ts";
+import { openConsumer } from "../consuming/open-consumer.ts";
+import type { Consumer } from "../consuming/options/consumer.ts";
+import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
+import { resolveConsumerOptions } from "../consuming/options/resolve-consumer-options.ts";
+import type { StreamLink } from "../consuming/options/stream-link.ts";
+import { MatchingTopics } from "../consuming/subscription/topics/matching-topics.ts";
+import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
+import { SubscriptionQueue } from "../consuming/subscription-queue.ts";
+import type { ClientCore } from "../core/client-core.ts";
+import { AlreadyClosedError } from "../errors/errors.ts";
+import type { TopicToRead } from "../producing/options/topic-definition.ts";
+import { SEGMENT_SUPPORT } from "../scalable/segment-support.ts";
+import { openLetterProducer } from "./producers.ts";
+import { beginTransaction } from "./transactions.ts";
+
+export function subscribe<T>(
+  core: ClientCore,
+  options: ConsumerOptions<T, TopicToRead<T>>,
+  link: StreamLink | undefined,
+): Promise<Consumer<T>> {
+  const open = async (): Promise<SubscriptionConsumer> => {
+    const resolved = resolveConsumerOptions(options);
+    if (core.isDraining) throw new AlreadyClosedError("the client is draining");
+    const starred = resolved.topics.find((topic) => topic.includes("*"));
+    if (starred)
+      core.context.warnings.once(`${starred} is the name of one topic; pass a pattern as topicsPattern`, "*");
+    core.subscriptions ??= new SubscriptionQueue(core.runtime.clock);
+    const opening = core.subscriptions.open(resolved, (onClosed) =>
+      openConsumer(core.context, resolved, {
+        link,
+        segments: SEGMENT_SUPPORT,
+        matching: resolved.topicsPattern && new MatchingTopics(core.context, resolved, resolved.topicsPattern),
+        createEngine: (parts) =>
+          new ConsumerEngine(parts, {
+            openLetterProducer: (letters) => openLetterProducer(core, letters),
+            beginTransaction: (timeoutMs) => beginTransaction(core, timeoutMs),
+          }),
+        onListening: core.onListening,
+        onClosed: (consumer) => {
+          core.remove(consumer);
+          onClosed();
+        },
+      }),
+    );
+    const consumer = await core.track(opening);
+    if (!core.isDraining) return consumer;
+    await consumer.close();
+    throw new AlreadyClosedError("the client has begun to drain in the meantime");
+  };
+  return core.handOver(
+    () => core.call(open),
+    (consumer) => consumer,
+  ) as Promise<Consumer<T>>;
+}

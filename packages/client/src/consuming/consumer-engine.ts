@@ -1,0 +1,129 @@
+import { warnAloud } from "@pulsewire/runtime";
+import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
+import { forCaller } from "../errors/caller-errors.ts";
+import { InvalidConfigurationError } from "../errors/errors.ts";
+import { LASTING_MS } from "../observability/stalls.ts";
+import { ConsumerCore, type ConsumerCoreParts } from "./engine/consumer-core.ts";
+import { type Handler, runHandler, startListener } from "./handling/handler-work.ts";
+import type { Consumer } from "./options/consumer.ts";
+import { type RunBatchesOptions, resolveRunOptions } from "./options/run-options.ts";
+import { LetterProducers, type OpenLetterProducer } from "./subscription/letters/letter-producers.ts";
+import { Letters } from "./subscription/letters/letters.ts";
+import type { ConsumerPartitions } from "./subscription/topics/consumer-partitions.ts";
+
+/** What a consumer gives its engine. */
+export interface EngineParts extends Omit<ConsumerCoreParts, "letters" | "beginTransaction" | "partitions" | "onIdle"> {
+  readonly consumer: Consumer<unknown>;
+  readonly consumerName: string;
+  readonly source: ConsumerPartitions;
+  isLive(): boolean;
+  /** Throws the error with which the broker has ended the consumer, if it has. */
+  throwIfFailed(): void;
+}
+
+/** What a client gives the engine of a consumer. */
+interface ClientCalls {
+  readonly openLetterProducer: OpenLetterProducer;
+  /** Undefined for a reader. */
+  readonly beginTransaction?: BeginTransaction;
+}
+
+export type CreateEngine = (parts: EngineParts) => ConsumerEngine;
+
+/**
+ * The optional layer of a consumer: handlers, acknowledgements, retries, letters and transactions. A view only takes
+ * messages from the receiver queue, and has none.
+ */
+export class ConsumerEngine extends ConsumerCore {
+  /** The retry and dead-letter topics. The consumer closes their producers when it is closed. */
+  readonly letters: Letters;
+  readonly #parts: EngineParts;
+  readonly #beginTransaction: BeginTransaction | undefined;
+
+  constructor(parts: EngineParts, { openLetterProducer, beginTransaction }: ClientCalls) {
+    const { context, options, source } = parts;
+    const producers = new LetterProducers(openLetterProducer, options.schema?.info, context);
+    const letters = new Letters(options, producers, parts.consumerName, context);
+    super({
+      letters,
+      beginTransaction,
+      partitions: { [Symbol.iterator]: () => source.withOpening().values() },
+      onIdle: () => source.demand(),
+      ...parts,
+    });
+    this.letters = letters;
+    this.#parts = parts;
+    this.#beginTransaction = beginTransaction;
+    startListener(this.handlers, parts.consumer, options, context.warnings);
+  }
+
+  async run(call: "run" | "runBatches", handler: Handler, given: RunBatchesOptions<unknown>): Promise<void> {
+    const { context, options, source, isLive, throwIfFailed } = this.#parts;
+    const resolved = resolveRunOptions(call, handler, given, options);
+    if (resolved.transactionTimeoutMs !== undefined) await this.#tryTransaction(resolved.transactionTimeoutMs);
+    // A run that has just been stopped finishes its handlers first.
+    while (this.handlers.stopping !== undefined) await this.handlers.stopping;
+    throwIfFailed();
+    if (!isLive()) return context.pace.wait();
+    this.handlers.throwIfReceiving();
+    if (resolved.signal?.aborted === true) return context.pace.wait();
+    source.followWorkers(resolved.concurrency * (resolved.batches?.maxMessages ?? 1));
+    await runHandler(this.handlers, handler, resolved, context.warnings);
+    if (isLive()) await source.confirmAcknowledgements();
+  }
+
+  /** Rejects if the cluster refuses transactions, so that no message uses up its attempts for that reason. */
+  async #tryTransaction(timeoutMs: number): Promise<void> {
+    const { subscription, topics } = this.#parts.consumer;
+    const lossy = topics.find((topic) => topic.startsWith("non-persistent://"));
+    if (lossy !== undefined) {
+      throw new InvalidConfigurationError(
+        `transaction needs persistent topics, and ${lossy} keeps no acknowledgements`,
+      );
+    }
+    const { stalls } = this.#parts.context;
+    const reason = `the consumer of ${subscription} waits for a transaction coordinator before it starts`;
+    const lasts = this.#parts.isLive;
+    const stall = { kind: "outage", topic: topics[0] ?? "", subscription, reason, ageMs: LASTING_MS, lasts } as const;
+    stalls.after(LASTING_MS, stall, () => lasts() && stalls.report(stall, stall));
+    try {
+      await (await this.#beginTransaction?.(timeoutMs))?.abort();
+      stalls.resolve(stall);
+    } catch (error) {
+      if (this.#parts.isLive()) throw forCaller(error);
+    } finally {
+      stalls.forget(stall);
+    }
+  }
+
+  /** The client cannot always know whether a handler awaits `close`, so it describes the symptom. */
+  warnOfSlowHandlers(): void {
+    const running = this.handlers.running + this.handlers.lateCalls.count;
+    if (running === 0) return;
+    this.#parts.context.logger.warn(
+      `${this.#parts.options.subscription}: close({ drain: true }) is waiting for running handlers: ${running}. If one of them waits for this call, call close without await there`,
+    );
+  }
+
+  /** Warns of the work that a drain has not finished. */
+  warnOfUnfinished(isLate: boolean): void {
+    const { count } = this.handlers.lateCalls;
+    if (count > 0) {
+      warnAloud(
+        this.#parts.context.logger,
+        `${this.#parts.options.subscription}: closing the consumer although ${count} calls of the handler still run after their time limit`,
+      );
+    }
+    if (isLate) {
+      this.#parts.context.logger.warn(
+        `${this.#parts.options.subscription}: closing the consumer although ${this.unsettled} messages are not finished`,
+      );
+    }
+  }
+}
+
+/** Creates the engine for the listener of a reader, and for the RxJS operators that process its messages. */
+export const readerEngine: CreateEngine = (parts) =>
+  new ConsumerEngine(parts, {
+    openLetterProducer: () => Promise.reject(new InvalidConfigurationError("a reader does not support dead letters")),
+  });

@@ -1,0 +1,23 @@
+// What producers and consumers check without the code of transactions, which a bundle can then leave out.
+import { hasIdentity } from "@pulsewire/runtime";
+import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
+import { asOutage } from "../errors/outage.ts";
+import type { CoordinatedTransaction } from "./coordinated-transaction.ts";
+
+/**
+ * Returns the transaction, if any. Throws `InvalidConfigurationError` if the value is not a transaction, because the
+ * message would otherwise be sent outside the transaction.
+ */
+export function checkTransaction(value: unknown): CoordinatedTransaction | undefined {
+  if (value === undefined || hasIdentity<CoordinatedTransaction>(value, "CoordinatedTransaction")) return value;
+  throw new InvalidConfigurationError("transaction must be a transaction created by client.newTransaction");
+}
+
+/**
+ * Returns the error for a transaction on a topic that was migrated. The new cluster does not know the transaction, and
+ * can have another one with the same id.
+ */
+export function migratedError(topic: string): PulsarError {
+  const detail = `${topic} was migrated to another cluster, which has its own transactions; change the serviceUrl to that cluster`;
+  return asOutage(new PulsarError("InvalidTxnStatus", detail), { isPermanent: true });
+}

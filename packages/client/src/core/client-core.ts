@@ -1,0 +1,411 @@
+import { type CallObserver, type ClientRuntime, deferred, LogLimiter, observed } from "@pulsewire/runtime";
+import { type Authentication, type BoundAuthentication, bindAuthentication } from "../auth/authentication.ts";
+import { ConnectionPool, type PoolOptions } from "../connection/connection-pool.ts";
+import { type ConnectionStatus, StatusFeed } from "../connection/connection-status.ts";
+import { CurrentService } from "../connection/current-service.ts";
+import type { Disconnection } from "../connection/disconnection.ts";
+import { isTls } from "../connection/service-url.ts";
+import { awaitingCalls } from "../consuming/engine/awaiting-calls.ts";
+import {
+  CLOSING_MS,
+  type CloseOptions,
+  type CloseResult,
+  type DrainOptions,
+  resolveDrainMs,
+  within,
+} from "../consuming/options/close-options.ts";
+import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
+import type { SubscriptionQueue } from "../consuming/subscription-queue.ts";
+import { BrokerWatch } from "../context/broker-watch.ts";
+import type { ClientContext } from "../context/client-context.ts";
+import { FailurePace } from "../context/failure-pace.ts";
+import { MemoryLimit } from "../context/memory-limit.ts";
+import { Turn } from "../context/turn.ts";
+import type { TransactionCoordinators } from "../coordinators/transaction-coordinators.ts";
+import { forCaller } from "../errors/caller-errors.ts";
+import { AlreadyClosedError, ConnectionError } from "../errors/errors.ts";
+import { ServiceSwitch } from "../failover/service-switch.ts";
+import type { ServiceUrlProvider } from "../failover/service-url-provider.ts";
+import { Waits } from "../kit/waits.ts";
+import { FirstContact } from "../lookup/first-contact.ts";
+import { ServiceLookup } from "../lookup/service-lookup.ts";
+import { FailureLog } from "../observability/failure-log.ts";
+import { Stalls } from "../observability/stalls.ts";
+import { isStrayArgument } from "../options/check-options.ts";
+import { checkTls } from "../options/check-tls.ts";
+import { Warnings } from "../options/warnings.ts";
+import type { Sender } from "../producing/sender.ts";
+import type { TopicProducer } from "../producing/topic-producer.ts";
+import type { ClientHealth } from "./client-health.ts";
+import { type PulsarClientOptions, resolveClientOptions } from "./client-options.ts";
+
+type Opened = TopicProducer | SubscriptionConsumer;
+
+/** Why the client has opened a producer by itself. */
+export type Purpose = "send" | "letters";
+
+/** The client as test clusters and the events of a page use it. */
+type Owner = Pick<ClientCore, "runtime" | "health" | "reconnect" | "close">;
+
+interface Observed {
+  observer: CallObserver | undefined;
+}
+
+const NOT_DRAINED: CloseResult = { drained: false };
+
+/**
+ * What every client has: connections, lookups, memory limits, and the list of what it must close. The functions in `calls`
+ * open producers and consumers on it. It imports only their types, so that a bundle has only those that its program uses.
+ */
+export class ClientCore {
+  readonly context: ClientContext;
+  readonly statusFeed: StatusFeed;
+  readonly producerIdleTimeoutMs: number;
+  /** Set by the first subscription. */
+  subscriptions: SubscriptionQueue | undefined;
+  /** Set by the first transaction. */
+  coordinators: TransactionCoordinators | undefined;
+  readonly #serviceUrlProvider: ServiceUrlProvider | undefined;
+  readonly #open = new Set<Opened>();
+  /** The consumers that still subscribe, and whose listeners can already run for the first partitions. */
+  readonly #listening = new Set<Opened>();
+  /** The producers that the client has opened by itself, and what for. */
+  readonly #helpers = new WeakMap<Opened, Purpose>();
+  readonly #log: LogLimiter;
+  readonly #watch: BrokerWatch;
+  /** Producers and consumers that are being opened. */
+  readonly #opening = new Map<Promise<unknown>, { delaysReady(): boolean }>();
+  /** Functions that reject the pending calls for new producers and consumers. */
+  readonly #refusals = new Set<(error: AlreadyClosedError) => void>();
+  readonly #leavePage: (() => void) | undefined;
+  #sender: Sender | undefined;
+  /** Stays true while the consumers close. */
+  #acceptsSends = true;
+  #draining: Promise<CloseResult> | undefined;
+  #closing: Promise<void> | undefined;
+
+  /** Creates a client on a runtime. Throws a `PulsarError` for an invalid option. */
+  constructor(
+    options: PulsarClientOptions,
+    runtime: ClientRuntime,
+    facade?: Owner,
+    identity?: PoolOptions["identity"],
+  ) {
+    const owner = facade ?? this;
+    const o = resolveClientOptions(options);
+    const { clock, network, random } = runtime;
+    const waits = new Waits(clock);
+    // Use the shorter time limit, so that the error of a timeout names the credentials as the cause.
+    const credentialsMs = Math.min(o.connectionTimeoutMs, o.operationTimeoutMs);
+    const bind = (authentication: Authentication | undefined): BoundAuthentication | undefined =>
+      bindAuthentication(authentication, runtime, waits, credentialsMs);
+    const { serviceUrlProvider, logger } = o;
+    const first = serviceUrlProvider?.initial.authentication ?? o.authentication;
+    const service = new CurrentService(o.serviceUrl, bind(first), checkTls(serviceUrlProvider?.initial.tls) ?? o.tls);
+    this.statusFeed = new StatusFeed(() => this.#currentStatus(), clock);
+    const pool = new ConnectionPool({
+      ...o,
+      service,
+      clock,
+      network,
+      random,
+      identity,
+      owner,
+      onChange: this.statusFeed.check,
+    });
+    serviceUrlProvider?.start(new ServiceSwitch({ ...o, runtime, logger, pool, service, bind }));
+    this.#serviceUrlProvider = serviceUrlProvider;
+    const memoryLimit = new MemoryLimit(o.memoryLimitBytes);
+    o.telemetry?.memoryUsage(() => memoryLimit.usedBytes, o.memoryLimitBytes);
+    if (o.tls !== undefined && serviceUrlProvider === undefined && !isTls(o.serviceUrl)) {
+      logger.warn(`the option tls has no effect with ${o.serviceUrl.scheme}:// URLs`);
+    }
+    const firstContact = new FirstContact(service, clock, logger);
+    this.#log = new LogLimiter(clock, logger);
+    const stalls = new Stalls(clock, this.#log, o.telemetry);
+    this.#watch = new BrokerWatch(clock, stalls, {
+      isEmpty: () => this.#open.size === 0,
+      disconnected: () => this.#needed().flatMap((open) => open.disconnected()),
+      sends: () => this.#producers().flatMap(({ sends }) => sends),
+    });
+    let nextId = 0;
+    this.context = {
+      observer: runtime.observeCalls?.(owner),
+      runtime,
+      logger: o.logger,
+      warnings: new Warnings(o.logger),
+      onConnectionChange: (change) => {
+        this.#watch.onChange(change);
+        this.statusFeed.check();
+        o.onConnectionChange?.(change);
+      },
+      pool,
+      service,
+      lookup: new ServiceLookup(pool, runtime, service, { ...o, clock, firstContact }),
+      siblings: new Map(),
+      memoryLimit,
+      spareBuffers: runtime.createSpareBuffers?.(o.memoryLimitBytes),
+      receiveMemory: new MemoryLimit(o.memoryLimitBytes),
+      unfinishedBatches: new Map(),
+      chunkMemory: new MemoryLimit(o.memoryLimitBytes),
+      operationTimeoutMs: o.operationTimeoutMs,
+      maxPartitions: o.maxPartitions,
+      telemetry: o.telemetry,
+      stalls,
+      failureLog: new FailureLog(this.#log),
+      waits,
+      turn: new Turn(clock),
+      pace: new FailurePace(clock),
+      nextId: () => nextId++,
+    };
+    this.producerIdleTimeoutMs = o.producerIdleTimeoutMs;
+    this.#leavePage = runtime.page?.observe(
+      () => this.#flush(),
+      () => owner.reconnect(),
+    );
+    runtime.observeClient?.(owner);
+  }
+
+  get runtime(): ClientRuntime {
+    return this.context.runtime;
+  }
+
+  get warnings(): Warnings {
+    return this.context.warnings;
+  }
+
+  /** Whether a drain has begun. */
+  get isDraining(): boolean {
+    return this.#draining !== undefined;
+  }
+
+  /** Whether the service URL has proved to be right. */
+  get hasConnected(): boolean {
+    return this.context.pool.isConnected || this.context.pool.losses > 0;
+  }
+
+  #currentStatus(): ConnectionStatus {
+    if (this.#closing !== undefined) return { connected: false, state: "closed" };
+    const { pool } = this.context;
+    const isTrying = !pool.isConnected && (this.#opening.size > 0 || pool.isDialing);
+    const error = this.#disconnected().find(({ error }) => error)?.error ?? (isTrying ? pool.lastError : undefined);
+    if (error !== undefined) return { connected: false, state: "disconnected", error };
+    if (this.#open.size === 0 && this.#isOpening) return { connected: false, state: "connecting" };
+    return { connected: pool.isConnected, state: pool.isConnected ? "connected" : "idle" };
+  }
+
+  get #isOpening(): boolean {
+    return [...this.#opening.values()].some((opening) => opening.delaysReady());
+  }
+
+  /** Sends what waits for a batch or a group. Each send reports its own failure. */
+  #flush(): void {
+    for (const consumer of this.#consumers()) consumer.flushAcknowledgements();
+    void Promise.allSettled(this.#producers().map((producer) => producer.flush()));
+  }
+
+  get sender(): Sender | undefined {
+    return this.#sender;
+  }
+
+  /** Takes the sender that the first `send` has created. */
+  useSender(sender: Sender): Sender {
+    this.#sender = sender;
+    if (!this.#acceptsSends) void sender.close();
+    return sender;
+  }
+
+  reconnect(): void {
+    this.context.pool.reconnect();
+  }
+
+  health(): ClientHealth {
+    const state = this.#closing !== undefined ? "closed" : this.#draining !== undefined ? "draining" : "open";
+    const disconnected = this.#disconnected();
+    const isConnected = this.#needed().every((open) => open.disconnected().length === 0);
+    this.#watch.check();
+    const ready = state === "open" && isConnected && !this.#isOpening && !this.context.stalls.isUnready;
+    const blockedKeys = this.#consumers().flatMap((consumer) => consumer.blockedKeys());
+    const stalls = this.context.stalls.list();
+    return {
+      ready,
+      state,
+      disconnected,
+      ...(blockedKeys.length > 0 ? { blockedKeys } : {}),
+      ...(stalls.length > 0 ? { stalls } : {}),
+    };
+  }
+
+  #disconnected(): Disconnection[] {
+    const needed = new Set(this.#needed());
+    return [...this.#open].flatMap((open) =>
+      open.disconnected().filter(({ error }) => needed.has(open) || error instanceof ConnectionError),
+    );
+  }
+
+  /** Leaves out the producers of letters, whose trouble stops only failed messages, and the idle ones of `send`. */
+  #needed(): Opened[] {
+    return [...this.#open].filter((open) => {
+      const purpose = this.#helpers.get(open);
+      return purpose === undefined || (purpose === "send" && !(open as TopicProducer).isIdle);
+    });
+  }
+
+  close(options: DrainOptions): Promise<CloseResult>;
+  close(options?: CloseOptions, ...surplus: unknown[]): Promise<void>;
+  close(options?: CloseOptions, ...surplus: unknown[]): Promise<unknown> {
+    this.context.warnings.surplus("client.close", typeof options === "function" ? [options] : surplus);
+    return observed(this.context.observer, "close", () => this.#closeWith(options));
+  }
+
+  async #closeWith(options: CloseOptions | undefined): Promise<unknown> {
+    const drainMs = resolveDrainMs(
+      isStrayArgument(options, "drain") ? undefined : options,
+      this.context.operationTimeoutMs,
+    );
+    // A call without `drain` closes immediately, even while another call is still draining.
+    const draining = drainMs === undefined ? undefined : this.#drained(drainMs);
+    if (draining === undefined) this.#closing ??= this.#close();
+    // Closing the connections ends every request that a silent broker has not answered.
+    const { runtime, pool } = this.context;
+    const limit = draining && runtime.clock.setTimer((drainMs as number) + CLOSING_MS, () => void pool.close());
+    const calls = await awaitingCalls();
+    for (const consumer of this.#consumers()) consumer.stopWaitingFor(calls);
+    const result = (await draining) ?? NOT_DRAINED;
+    this.#closing ??= this.#close();
+    await this.#closing;
+    limit?.cancel();
+    return result;
+  }
+
+  /** Resolves when the client is drained, but after `timeoutMs` at the latest. */
+  #drained(timeoutMs: number): Promise<CloseResult> {
+    if (this.#closing === undefined) this.#draining ??= this.#drain(timeoutMs);
+    return within(this.context.runtime.clock, timeoutMs, this.#draining ?? Promise.resolve(NOT_DRAINED));
+  }
+
+  /**
+   * Drains and closes all consumers, and then waits until all sent messages are stored. Handlers may still send messages,
+   * and use readers and table views, while the consumers drain.
+   */
+  async #drain(timeoutMs: number): Promise<CloseResult> {
+    const drain = (consumers: SubscriptionConsumer[]): Promise<PromiseSettledResult<CloseResult>[]> =>
+      Promise.allSettled(consumers.map((consumer) => consumer.close({ drain: true, timeoutMs })));
+    const closed = await drain(this.#consumers().filter(({ isReader }) => !isReader));
+    closed.push(...(await drain(this.#consumers().filter(({ isReader }) => isReader))));
+    const hasOpened = (await this.#sender?.whenOpen()) ?? true;
+    const flushing = this.#producers().map((producer) => producer.flush());
+    // Do not reject for failed sends. Each send's own promise reports the failure.
+    const flushed = await Promise.allSettled(flushing);
+    const drained =
+      hasOpened &&
+      closed.every((result) => result.status === "fulfilled" && result.value.drained) &&
+      flushed.every((result) => result.status === "fulfilled");
+    return { drained };
+  }
+
+  #consumers(): SubscriptionConsumer[] {
+    return [...this.#listening, ...this.#open].filter((open) => "subscription" in open);
+  }
+
+  #producers(): TopicProducer[] {
+    return [...this.#open].filter((open) => "sends" in open);
+  }
+
+  readonly onListening = (consumer: SubscriptionConsumer, opened: Promise<void>): void => {
+    this.#listening.add(consumer);
+    opened.catch(() => this.#listening.delete(consumer));
+    // The consumer has no message yet, and its listener must not start after the others have been drained.
+    if (this.#closing !== undefined || (this.#draining !== undefined && !consumer.isReader)) void consumer.close();
+  };
+
+  async #close(): Promise<void> {
+    this.#serviceUrlProvider?.close();
+    this.#leavePage?.();
+    this.statusFeed.check();
+    this.context.stalls.close();
+    const error = new AlreadyClosedError("the client was closed in the meantime");
+    for (const refuse of [...this.#refusals]) refuse(error);
+    // Close consumers first, because a running message listener may still send messages.
+    await Promise.allSettled(this.#consumers().map((consumer) => consumer.close()));
+    this.#acceptsSends = false;
+    await this.#sender?.close();
+    await Promise.allSettled([...this.#open].map((open) => open.close()));
+    this.context.waits.end(error);
+    await this.context.pool.close();
+    await Promise.allSettled(this.#opening.keys());
+    this.context.spareBuffers?.clear();
+    this.#log.flush();
+    this.context.telemetry?.close();
+  }
+
+  /** Waits for a producer or consumer that is being opened, and adds it. */
+  async track<T extends Opened>(opening: Promise<T>, delaysReady?: () => boolean): Promise<T> {
+    const opened = await this.whileOpen(opening, delaysReady);
+    this.add(opened);
+    return opened;
+  }
+
+  add(opened: Opened, purpose?: Purpose): void {
+    if (purpose !== undefined) this.#helpers.set(opened, purpose);
+    this.#listening.delete(opened);
+    this.#open.add(opened);
+    if (this.#closing === undefined) this.#watch.start();
+  }
+
+  readonly remove = (closed: Opened): void => {
+    this.#listening.delete(closed);
+    this.#open.delete(closed);
+    this.statusFeed.check();
+  };
+
+  /** Resolves with an opened object. If the client is closed in the meantime, rejects, and closes the object once it is open. */
+  async whileOpen<T extends { close(): Promise<void> }>(
+    opening: Promise<T>,
+    delaysReady = (): boolean => true,
+  ): Promise<T> {
+    const settled = opening.then(async (opened) => {
+      if (this.#closing === undefined) return opened;
+      await opened.close();
+      throw new AlreadyClosedError("the client was closed in the meantime");
+    });
+    this.#opening.set(settled, { delaysReady });
+    this.statusFeed.check();
+    const refused = deferred<never>();
+    this.#refusals.add(refused.reject);
+    try {
+      return await Promise.race([settled, refused.promise]);
+    } catch (error) {
+      throw forCaller(error);
+    } finally {
+      this.#refusals.delete(refused.reject);
+      const forget = (): void => {
+        this.#opening.delete(settled);
+        this.statusFeed.check();
+      };
+      settled.then(forget, forget);
+    }
+  }
+
+  /** Runs a call of the application. Rejects with `AlreadyClosedError` if the client is closed. */
+  call<T>(call: () => Promise<T>): Promise<T> {
+    const { pace } = this.context;
+    return this.#closing === undefined ? pace.run(call) : pace.reject(new AlreadyClosedError("the client is closed"));
+  }
+
+  /** Runs a call that creates a producer or a transaction for the application. */
+  create<T extends Observed>(call: () => Promise<T>): Promise<T> {
+    return this.handOver(() => this.call(call));
+  }
+
+  /** Gives an observer to an object for the application. The client's own producers, readers and transactions have none. */
+  handOver<T extends Observed>(open: () => Promise<T>, consumerOf?: (made: T) => SubscriptionConsumer): Promise<T> {
+    const { observer } = this.context;
+    if (observer === undefined) return open();
+    return observer.open(async () => {
+      const made = await open();
+      made.observer = consumerOf === undefined ? observer.parts : observer.receiver(consumerOf(made));
+      return made;
+    });
+  }
+}
