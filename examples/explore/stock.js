@@ -1,3 +1,7 @@
+import { defineTopic, jsonSchema } from "@pulsewire/client";
+
+export const sales = defineTopic("sales", { schema: jsonSchema() });
+
 /** Subtracts each sale from the stock. It looks right, and passes an ordinary test. */
 export function subtractEach(stock) {
   return ({ item, count }) => stock.set(item, stock.get(item) - count);
@@ -16,6 +20,6 @@ export function subtractOnce(stock) {
 
 /** Passes each sale to a function. */
 export async function startStock(client, book) {
-  const consumer = await client.subscribe({ topic: "sales", subscription: "stock" });
-  void consumer.run((message) => void book(JSON.parse(message.text())));
+  const consumer = await client.subscribe({ topic: sales, subscription: "stock" });
+  void consumer.run(({ value }) => book(value));
 }

@@ -1,14 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { explore } from "@pulsewire/server/testing";
-import { startStock, subtractEach, subtractOnce } from "./stock.js";
+import { sales, startStock, subtractEach, subtractOnce } from "./stock.js";
 
 const sellsFiveApples = (bookkeeping) => async (t) => {
   const stock = new Map([["apple", 10]]);
   await startStock(t.client, bookkeeping(stock));
-  const sales = await t.client.createProducer({ topic: "sales" });
-  await sales.send(JSON.stringify({ id: 1, item: "apple", count: 2 }));
-  await sales.send(JSON.stringify({ id: 2, item: "apple", count: 3 }));
+  await t.client.send(sales, { id: 1, item: "apple", count: 2 });
+  await t.client.send(sales, { id: 2, item: "apple", count: 3 });
   await t.settle();
   assert.equal(stock.get("apple"), 5);
 };

@@ -1,35 +1,28 @@
-const { PulsarClient } = require("@pulsewire/client");
+const { defineTopic, jsonSchema, PulsarClient } = require("@pulsewire/client");
 
-/** Reads orders and sends an invoice for each. An order without a price is sent again later. */
-async function startBilling({ serviceUrl, orders, invoices }) {
+/** Returns the topics of one shop. */
+function topicsOf(shop) {
+  return {
+    orders: defineTopic(`${shop}-orders`, { schema: jsonSchema() }),
+    invoices: defineTopic(`${shop}-invoices`, { schema: jsonSchema(), compressionType: "ZSTD" }),
+  };
+}
+
+/** Sends an invoice for each order. */
+async function startBilling({ serviceUrl, shop }) {
+  const { orders, invoices } = topicsOf(shop);
   const client = new PulsarClient({ serviceUrl });
-  const producer = await client.createProducer({ topic: invoices, compressionType: "ZSTD" });
-  const consumer = await client.subscribe({
-    topic: orders,
-    subscription: "billing",
-    type: "Shared",
-    negativeAckRedeliveryDelayMs: 100,
-  });
-
-  async function bill() {
-    for await (const message of consumer) {
-      const { amount, price } = JSON.parse(message.text());
-      if (price === undefined) {
-        consumer.negativeAcknowledge(message);
-        continue;
-      }
-      await producer.send({ data: JSON.stringify({ total: amount * price }), key: message.key });
-      await consumer.acknowledge(message);
-    }
-  }
-  const running = bill();
+  const consumer = await client.subscribe({ topic: orders, subscription: "billing", type: "Shared" });
+  const running = consumer.run(({ key, value }) =>
+    client.send(invoices, { total: value.amount * value.price }, { key }),
+  );
 
   return {
     async stop() {
-      await client.close();
+      await client.close({ drain: true });
       await running;
     },
   };
 }
 
-module.exports = { startBilling };
+module.exports = { startBilling, topicsOf };

@@ -1,10 +1,11 @@
-import { jsonSchema } from "@pulsewire/client";
-import { messages$, sendTo } from "@pulsewire/client/rxjs";
-import { bufferCount, concatMap, groupBy, map, mergeMap, of } from "rxjs";
+import { defineTopic, jsonSchema } from "@pulsewire/client";
+import { messages$ } from "@pulsewire/client/rxjs";
+import { bufferCount, concatMap, groupBy, mergeMap } from "rxjs";
 import { z } from "zod";
 
-export const Measurement = z.object({ celsius: z.number() });
-export const Average = z.object({ sensor: z.string(), celsius: z.number() });
+const schema = jsonSchema(z.object({ sensor: z.string(), celsius: z.number() }));
+export const measurements = defineTopic("measurements", { schema, key: ({ sensor }) => sensor });
+export const averages = defineTopic("averages", { schema, key: ({ sensor }) => sensor });
 
 /**
  * Emits the average of every `count` measurements of a sensor, once the average is stored in the topic `averages`.
@@ -12,28 +13,18 @@ export const Average = z.object({ sensor: z.string(), celsius: z.number() });
  * Measurements are acknowledged after that, so a crash loses none. While the averages cannot be stored, the stream stops
  * reading measurements.
  */
-export async function averages$(client, { count }) {
-  const producer = await client.createProducer({ topic: "averages", schema: jsonSchema(Average) });
-  const measurements = {
-    topic: "measurements",
-    subscription: "averages",
-    type: "Key_Shared",
-    initialPosition: "Earliest",
-    schema: jsonSchema(Measurement),
-  };
-  return messages$(client, measurements).pipe(
+export function averages$(client, { count }) {
+  return messages$(client, { topic: measurements, subscription: "averages", type: "Key_Shared" }).pipe(
     groupBy((delivery) => delivery.message.key),
     mergeMap((sensor) =>
       sensor.pipe(
         bufferCount(count),
-        concatMap((deliveries) => {
+        concatMap(async (deliveries) => {
           const sum = deliveries.reduce((total, { message }) => total + message.value.celsius, 0);
           const average = { sensor: sensor.key, celsius: sum / count };
-          return of({ value: average, key: sensor.key }).pipe(
-            sendTo(producer),
-            concatMap(() => Promise.all(deliveries.map((delivery) => delivery.acknowledge()))),
-            map(() => average),
-          );
+          await client.send(averages, average);
+          await Promise.all(deliveries.map((delivery) => delivery.acknowledge()));
+          return average;
         }),
       ),
     ),

@@ -1,13 +1,13 @@
 const { randomUUID } = require("node:crypto");
-const { PulsarClient } = require("@pulsewire/client");
+const { defineTopic, PulsarClient, stringSchema } = require("@pulsewire/client");
 
 const client = new PulsarClient({ serviceUrl: process.env.PULSAR_URL });
 afterAll(() => client.close());
 
 test("an order is delivered", async () => {
-  const topic = `orders-${randomUUID()}`;
+  const topic = defineTopic(`orders-${randomUUID()}`, { schema: stringSchema() });
   const consumer = await client.subscribe({ topic, subscription: "billing" });
-  const producer = await client.createProducer({ topic });
-  await producer.send("42 apples");
-  expect((await consumer.receive()).text()).toBe("42 apples");
+  await client.send(topic, "42 apples");
+  const { value } = await new Promise((resolve) => void consumer.run(resolve));
+  expect(value).toBe("42 apples");
 });

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { PulsarClient } from "@pulsewire/client";
+import { defineTopic, PulsarClient, stringSchema } from "@pulsewire/client";
 import { afterAll, expect, inject, test } from "vitest";
 
 const client = new PulsarClient({ serviceUrl: inject("pulsarUrl") });
@@ -7,9 +7,9 @@ afterAll(() => client.close());
 
 test.concurrent.each(["apples", "pears"])("%s are delivered", async (what) => {
   // Other tests use the same cluster at the same time, so each test needs topics of its own.
-  const topic = `orders-${randomUUID()}`;
+  const topic = defineTopic(`orders-${randomUUID()}`, { schema: stringSchema() });
   const consumer = await client.subscribe({ topic, subscription: "billing" });
-  const producer = await client.createProducer({ topic });
-  await producer.send(what);
-  expect((await consumer.receive()).text()).toBe(what);
+  await client.send(topic, what);
+  const { value } = await new Promise((resolve) => void consumer.run(resolve));
+  expect(value).toBe(what);
 });

@@ -1,0 +1,30 @@
+import { MessageId, PulsarClient } from "@pulsewire/client";
+import { Pool } from "pg";
+import { orders } from "./topics.ts";
+
+const db = await new Pool().connect();
+const client = new PulsarClient({ serviceUrl: process.env.PULSAR_URL ?? "pulsar://localhost:6650" });
+
+// A second process waits here until the connection of the first has ended.
+await db.query("SELECT pg_advisory_lock(hashtext('totals'))");
+const { rows } = await db.query<{ position: string }>("SELECT position FROM totals_position");
+
+const reader = await client.createReader({
+  topic: orders,
+  startPosition: rows[0]?.position || undefined,
+  startMessageId: MessageId.earliest, // Applies if nothing is stored.
+  onGap(gap) {
+    console.error(gap.message);
+    if (gap.isCertain) process.exit(1); // The totals would be wrong from here on.
+  },
+});
+
+for await (const { value: order } of reader) {
+  await db.query("BEGIN");
+  await db.query(
+    "INSERT INTO totals VALUES ($1, $2) ON CONFLICT (customer) DO UPDATE SET amount = totals.amount + $2",
+    [order.customer, order.amount],
+  );
+  await db.query("UPDATE totals_position SET position = $1", [reader.position]);
+  await db.query("COMMIT");
+}

@@ -1,0 +1,7 @@
+import { defineTopic, jsonSchema } from "@pulsewire/client";
+import { z } from "zod";
+
+export const Order = z.object({ customer: z.string(), amount: z.number() });
+export type Order = z.infer<typeof Order>;
+
+export const orders = defineTopic("orders", { schema: jsonSchema(Order), key: (order) => order.customer });

@@ -1,0 +1,102 @@
+// `npm test` runs this file under pg_virtualenv, which starts an empty PostgreSQL and names it in PGHOST and PGPORT.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFile } from "node:fs/promises";
+import { after, before, type TestContext, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { Client } from "pg";
+import { addToOutbox } from "../src/outbox.ts";
+import { orders } from "../src/topics.ts";
+
+const ORDERS = Array.from({ length: 300 }, (_, i) => ({ customer: `c-${i % 7}`, amount: i + 1 }));
+const LIMIT = { timeout: 120_000 };
+
+const db = new Client();
+before(async () => {
+  await db.connect();
+  await db.query(await readFile("schema.sql", "utf8"));
+});
+after(() => db.end());
+
+async function prepare(context: TestContext) {
+  const t = await startTestCluster();
+  context.after(() => t.close());
+  await t.admin.namespaces.setPolicy("public/default", "deduplication", true);
+  await t.admin.namespaces.setPolicy("public/default", "retention", {
+    retentionTimeInMinutes: -1,
+    retentionSizeInMB: -1,
+  });
+  await t.admin.topics.createPartitioned("orders", 3);
+
+  /** Starts a program, and returns a function that kills it. */
+  function start(program: string) {
+    const env = { ...process.env, PULSAR_URL: t.serviceUrl };
+    const child = spawn(process.execPath, ["--import", "tsx", `src/${program}.ts`], { env, stdio: "inherit" });
+    context.after(() => child.kill("SIGKILL"));
+    return () => Promise.all([once(child, "exit"), child.kill("SIGKILL")]);
+  }
+
+  async function until(condition: string) {
+    while (!(await db.query(`SELECT ${condition} AS met`)).rows[0].met)
+      await setTimeout(20, undefined, { signal: context.signal });
+  }
+  return { t, start, until };
+}
+
+test(
+  "a standby sends each event once after the relay is killed between its sends and its deletion",
+  LIMIT,
+  async (context) => {
+    const { t, start, until } = await prepare(context);
+    for (const order of ORDERS.slice(0, 50)) await addToOutbox(db, order);
+    await db.query("BEGIN");
+    await addToOutbox(db, { customer: "rolled back", amount: 0 });
+    await db.query("ROLLBACK");
+
+    // The lock stops the relay at its deletion.
+    await db.query("BEGIN; LOCK outbox IN SHARE MODE");
+    const kill = start("relay");
+    await until("EXISTS (SELECT FROM pg_locks WHERE NOT granted)");
+    assert.equal((await t.messages(orders)).length, 50);
+    const blocked = (await db.query("SELECT pid FROM pg_locks WHERE NOT granted")).rows[0].pid;
+    const asked = t.cluster.faults.commands.hold("PRODUCER");
+    start("relay");
+    await asked.arrived();
+    asked.release();
+    await kill();
+    await db.query("SELECT pg_terminate_backend($1, 10000)", [blocked]);
+    await db.query("COMMIT");
+
+    for (const order of ORDERS.slice(50)) await addToOutbox(db, order);
+    await until("NOT EXISTS (SELECT FROM outbox)");
+    const byCustomer = (list: typeof ORDERS) => list.toSorted((a, b) => a.customer.localeCompare(b.customer));
+    assert.deepEqual(byCustomer((await t.messages(orders)).map(({ value }) => value)), byCustomer(ORDERS));
+  },
+);
+
+test("a projection counts each event once after it is killed within a transaction", LIMIT, async (context) => {
+  const { t, start, until } = await prepare(context);
+  const send = (list: typeof ORDERS) => Promise.all(list.map((order) => t.client.send(orders, order)));
+  const sumOf = (list: typeof ORDERS) => list.reduce((sum, { amount }) => sum + amount, 0);
+  const kill = start("projection");
+  await send(ORDERS.slice(0, 100));
+  await until(`(SELECT sum(amount) FROM totals) = ${sumOf(ORDERS.slice(0, 100))}`);
+
+  // The lock stops the projection between a total and its position. The second process waits for the first.
+  await db.query("BEGIN; LOCK totals_position IN SHARE MODE");
+  await send(ORDERS.slice(100));
+  start("projection");
+  await until("(SELECT count(*) FROM pg_locks WHERE NOT granted) = 2");
+  await kill();
+  await db.query("COMMIT");
+
+  await until(`(SELECT sum(amount) FROM totals) >= ${sumOf(ORDERS)}`);
+  const { rows } = await db.query("SELECT customer, amount::int FROM totals ORDER BY customer");
+  const expected = ORDERS.slice(0, 7).map(({ customer }) => ({
+    customer,
+    amount: sumOf(ORDERS.filter((order) => order.customer === customer)),
+  }));
+  assert.deepEqual(rows, expected);
+});
