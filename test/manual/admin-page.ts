@@ -28,7 +28,7 @@ then the payload, each after its length as a big-endian 32-bit integer. The admi
 
 Paths that begin with \`/admin/v2/persistent\` also exist for \`/admin/v2/non-persistent\`. Only the latter has
 \`GET /{tenant}/{namespace}/{bundle}\` (getListFromBundle, namespace GET_BUNDLE). The requests below \`/api/v1\` are in
-[Storage](storage.md) and [Stuck subscriptions](../guides/stuck-subscriptions.md).
+[Storage](storage.md) and [Stuck subscriptions](../guides/troubleshooting.md#stuck-subscriptions).
 `;
 
 /** Returns the documentation of all operations as Markdown. */

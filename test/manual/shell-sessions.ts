@@ -31,11 +31,6 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     prints: ["hello", "export const paymentsSchema"],
   },
   "docs/guides/capacity.md": { steps: [0], prints: ["Loss of a bookie (bookie-loss)"] },
-  "docs/guides/cluster-migration.md": {
-    steps: [OTHER, "start --set clusterName=blue", 0, "pulsar-admin clusters get-cluster-migration blue"],
-    prints: [`pulsar://${OTHER_HOST}:6650`],
-    needsRealAdmin: true,
-  },
   "docs/guides/durability.md": {
     steps: [
       0,
@@ -136,7 +131,7 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     needsRealAdmin: true,
   },
   "docs/guides/storage.md": { steps: ["start --bookies 4", 0] },
-  "docs/guides/stuck-subscriptions.md": {
+  "docs/guides/troubleshooting.md": {
     steps: [BACKLOG, `${OTHER} --seed seed.yaml`, 0, "start --seed seed.yaml", 1],
     prints: ["No consumer is connected to billing", '"summary"'],
   },

@@ -14,7 +14,7 @@ const bill = async (order) => {
 
 /** Runs the worker of the guide on the subscription `s`. Resolves with its output, or rejects with it after a crash. */
 export function runWorker(serviceUrl: string, topic: string, env: NodeJS.ProcessEnv): Promise<string> {
-  const guide = readFileSync(join(root, "docs/guides/crashing-messages.md"), "utf8");
+  const guide = readFileSync(join(root, "docs/guides/troubleshooting.md"), "utf8");
   const program = (/```ts\n(.*?)```/s.exec(guide)?.[1] ?? "")
     .replace("pulsar://localhost:6650", serviceUrl)
     .replace('"orders"', JSON.stringify(topic))
