@@ -1,4 +1,4 @@
-import { autoConsumeSchema, PulsarClient } from "@pulsewire/client";
+import { autoConsumeSchema, defineTopic, PulsarClient } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
 import { startCluster } from "@pulsewire/server";
 import { transform } from "esbuild";
@@ -9,6 +9,11 @@ import { parseTopic, type TopicRef } from "../../../packages/workbench/src/topic
 
 const payment = (...names: string[]) =>
   avroSchema({ type: "record", name: "Payment", fields: names.map((name) => ({ name, type: "int" })) });
+
+async function run(program) {
+  const { code } = await transform(program.replace(/^import.*/, ""), { loader: "ts" });
+  await new Function("PulsarClient", "defineTopic", `return (async () => {${code}})()`)(PulsarClient, defineTopic);
+}
 
 test("the console's program for a message sends the same value after the schema has changed", async () => {
   await using cluster = await startCluster();
@@ -21,7 +26,23 @@ test("the console's program for a message sends the same value after the schema 
   const program = asTypeScript(parseTopic(topic) as TopicRef, seenMessage(await page.receive()), cluster.adminUrl);
   const consumer = await client.subscribe({ topic, subscription: "new", schema: payment("fee", "amount") });
 
-  const { code } = await transform(program.replace(/^import.*/, ""), { loader: "ts" });
-  await new Function("PulsarClient", `return (async () => {${code}})()`)(PulsarClient);
+  await run(program);
   expect((await consumer.receive()).value).toEqual(value);
+});
+
+test.each([
+  [{ data: "text", key: "k", properties: { a: "b" }, eventTime: 7 }, undefined],
+  [{ data: null, key: "k" }, undefined],
+  [{ data: null, key: "k" }, payment("fee")],
+  [{ data: null }, undefined],
+])("the console's program repeats the message %j", async (message, schema) => {
+  await using cluster = await startCluster();
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  const producer = await client.createProducer({ topic: "t", schema });
+  const page = await client.subscribe({ topic: "t", subscription: "page", schema: withWriter(autoConsumeSchema()) });
+  await producer.send(message);
+  const original = seenMessage(await page.receive());
+  await run(asTypeScript(parseTopic("t"), original, cluster.adminUrl));
+  const { content, sentKey, properties, eventTime } = original;
+  expect(seenMessage(await page.receive())).toMatchObject({ content, sentKey, properties, eventTime });
 });

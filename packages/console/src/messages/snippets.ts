@@ -9,25 +9,37 @@ const quoted = (text: string): string => JSON.stringify(text);
 /** Returns a program that sends the same message. */
 export function asTypeScript(topic: TopicRef, message: SeenMessage, url: string): string {
   const { sentKey: key, orderingKey, properties, eventTime, schema } = message;
-  const fields = [`data: ${dataOf(message)}`];
+  const fields: string[] = [];
   if (key !== undefined) fields.push(`key: ${typeof key === "string" ? quoted(key) : bytesOf(key)}`);
   if (orderingKey !== undefined) fields.push(`orderingKey: ${bytesOf(orderingKey)}`);
   if (Object.keys(properties).length > 0) fields.push(`properties: ${JSON.stringify(properties)}`);
   if (eventTime > 0) fields.push(`eventTime: ${eventTime}`);
+  const options = fields.map((field) => `  ${field},`);
+  // `client.send` takes `null` only as the removal of a key.
+  const sending =
+    message.content.kind === "nothing" && key === undefined
+      ? [
+          "const producer = await client.createProducer({ topic });",
+          "await producer.send({",
+          "  data: null,",
+          ...options,
+          "});",
+        ]
+      : [`await client.send(topic, ${dataOf(message)}${optionsOf(options)});`];
   return [
-    'import { PulsarClient } from "@pulsewire/client";',
+    'import { defineTopic, PulsarClient } from "@pulsewire/client";',
     "",
     `const client = new PulsarClient({ serviceUrl: ${quoted(webSocketUrl(url))} });`,
-    "const producer = await client.createProducer({",
-    `  topic: ${quoted(shortName(topic))},`,
-    ...(schema === undefined ? [] : schemaLines(schema)),
-    "});",
-    "await producer.send({",
-    ...fields.map((field) => `  ${field},`),
-    "});",
+    `const topic = defineTopic(${quoted(shortName(topic))}${optionsOf(schema ? schemaLines(schema) : [])});`,
+    ...sending,
     "await client.close();",
     "",
   ].join("\n");
+}
+
+/** Returns the last argument of a call, unless it has no lines. */
+function optionsOf(lines: readonly string[]): string {
+  return lines.length === 0 ? "" : [", {", ...lines, "}"].join("\n");
 }
 
 /** Without the schema that the payload was written with, consumers would decode it with their own. */

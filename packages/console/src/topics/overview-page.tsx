@@ -83,10 +83,11 @@ function Overview({ namespaces }: { namespaces: readonly string[] }): ReactNode 
 function NoTopics(): ReactNode {
   const { url } = useCluster();
   const example = [
-    'import { PulsarClient } from "@pulsewire/client";',
+    'import { defineTopic, PulsarClient } from "@pulsewire/client";',
     "",
     `const client = new PulsarClient({ serviceUrl: "${webSocketUrl(url)}" });`,
-    'await client.send("orders", "Hello");',
+    'const orders = defineTopic("orders");',
+    'await client.send(orders, "Hello");',
     "await client.close();",
   ].join("\n");
   return (
