@@ -147,6 +147,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Admin command", "admin-command"],
       ["Schema command", "schema-command"],
       ["Move command", "move"],
+      ["Public gateway", "public-gateway"],
       ["Web console", "console"],
       ["Filters", "filters"],
       ["JSON lines", "json-lines"],

@@ -25,9 +25,14 @@ export function testPublicGateway(cluster) {
     await expect(page.subscribe({ topic, subscription: "billing" })).rejects.toMatchObject(
       refusal("--allow-subscriptions"),
     );
-    await expect(
-      page.subscribe({ topic, subscription: "billing", subscriptionMode: "NonDurable" }),
-    ).rejects.toMatchObject(refusal("same name"));
+    const namesake = await page.subscribe({
+      topic,
+      subscription: "billing",
+      subscriptionMode: "NonDurable",
+      initialPosition: "Earliest",
+    });
+    await namesake.acknowledge(await namesake.receive());
+    await namesake.unsubscribe();
     await expect(page.createProducer({ topic, initialSubscriptionName: "new" })).rejects.toMatchObject(
       refusal('"new"'),
     );

@@ -18,6 +18,7 @@ import { testPublicGateway } from "./public-gateway.ts";
 import { NO_TRANSACTIONS, startRealBroker } from "./real-broker.ts";
 import { testRegistry } from "./registry/cases.ts";
 import { testReplication } from "./replication/cases.ts";
+import { SITE_SETTINGS, testSignedInPages, tokenOf } from "./signed-in-pages.ts";
 
 /** Parts of the names of the cases that run through the gateway by default. It passes on all commands alike. */
 const GATEWAY_SAMPLE = [
@@ -60,4 +61,14 @@ describe("without transactions", () => {
   describe("public gateway", () => testPublicGateway(broker));
   describe("replication", () => testReplication(broker));
   describe("moving", () => testMoving(broker));
+});
+
+describe("public gateway with tokens", () => {
+  const token = tokenOf("service");
+  const settings = Object.entries({
+    ...SITE_SETTINGS,
+    brokerClientAuthenticationPlugin: "org.apache.pulsar.client.impl.auth.AuthenticationToken",
+    brokerClientAuthenticationParameters: `token:${token}`,
+  }).map((setting) => setting.join("="));
+  testSignedInPages(forSuite(() => startRealBroker(settings, { hasDefaults: true, token })));
 });

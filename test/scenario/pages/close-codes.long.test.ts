@@ -42,7 +42,7 @@ beforeAll(async () => {
   t = await startTestCluster();
   await t.admin.topics.create("t");
   gateway = await Gateway.open({
-    ...{ network: createNodeRuntime().network, clock: gatewayClock, serviceUrl: t.serviceUrl, adminUrl: t.adminUrl },
+    ...{ ...createNodeRuntime(), clock: gatewayClock, serviceUrl: t.serviceUrl, adminUrl: t.adminUrl },
     ...{ host: "127.0.0.1", port: 0, httpPort: 0, allow: ["127.0.0.1"], allowedHosts: [], allowedOrigins: [] },
     connectionsMax: 100,
     onRejected: () => undefined,

@@ -5,11 +5,13 @@ import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Gateway } from "../../../packages/server/src/gateway/gateway.ts";
-import { PAGE_DEFAULTS } from "../../../packages/server/src/gateway/page-rules.ts";
+import { PAGE_DEFAULTS } from "../../../packages/server/src/gateway/pages/page-rules.ts";
 import { testPublicGateway } from "../../interop/public-gateway.ts";
+import { SITE_SETTINGS, testSignedInPages } from "../../interop/signed-in-pages.ts";
 import { forSuite } from "../../suite.ts";
 
 describe("before our cluster", () => testPublicGateway(forSuite(() => startCluster())));
+describe("with tokens", () => testSignedInPages(forSuite(() => startCluster({ settings: SITE_SETTINGS }))));
 
 const CONNECT = {
   type: CommandType.CONNECT,

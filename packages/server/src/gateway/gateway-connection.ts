@@ -15,8 +15,11 @@ import { type AllowedBrokers, notAllowed, type Route } from "./allowed-brokers.t
 import type { BrokerAddress } from "./broker-address.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter } from "./frame-splitter.ts";
 import { LookupRelay } from "./lookup-relay.ts";
-import { PageGuard } from "./page-guard.ts";
-import type { PageRules } from "./page-rules.ts";
+import { confineConnect } from "./pages/confine.ts";
+import { PageGuard, type PageGuardOptions } from "./pages/page-guard.ts";
+import { ANONYMOUS, claimedIdentity } from "./pages/page-identity.ts";
+import type { PageRules } from "./pages/page-rules.ts";
+import { Refusal } from "./pages/refusal.ts";
 import { ViolationWatch } from "./violation-watch.ts";
 
 /** Time that a client has to send CONNECT, in ms. */
@@ -32,7 +35,7 @@ const EARLY_READS_MAX = 16;
 const CONNECT_REQUEST = -1;
 const NO_CONNECT = "the client did not send CONNECT in time; send it right after opening the connection";
 
-export interface GatewayConnectionOptions {
+export interface GatewayConnectionOptions extends Pick<PageGuardOptions, "random" | "codec" | "budgets"> {
   network: Network;
   clock: Clock;
   allowed: AllowedBrokers;
@@ -65,6 +68,8 @@ export class GatewayConnection {
   #earlyReads: number | undefined;
   #broker: Channel | undefined;
   #lookups: LookupRelay | undefined;
+  #claimed = ANONYMOUS;
+  #pageGuard: PageGuard | undefined;
   #fromClient: Forward = (chunk) => this.#readConnect(chunk);
   /** Whether each message after CONNECT has consisted of whole frames. Undefined before the first one. */
   #sendsWholeFrames: boolean | undefined;
@@ -114,6 +119,7 @@ export class GatewayConnection {
       else channel?.destroy(error);
     }
     this.#lookups?.close();
+    this.#pageGuard?.close();
     this.#options.onClosed();
   }
 
@@ -133,7 +139,7 @@ export class GatewayConnection {
   }
 
   #resumeClient(): void {
-    if (!this.#isBrokerFull && this.#floodTimer === undefined) this.#client.resume();
+    if (!this.#isBrokerFull && this.#floodTimer === undefined && !this.#pageGuard?.isFull) this.#client.resume();
   }
 
   /** Starts the time in which the client must read its queued data or send something. */
@@ -159,10 +165,15 @@ export class GatewayConnection {
     try {
       work();
     } catch (error) {
-      if (!(error instanceof ProtocolError || error instanceof ViolationError)) throw error;
-      this.#log(error.message);
-      this.close(error instanceof ProtocolError && sender === "client" ? invalidBytes(error) : error);
+      this.#fail(error, sender);
     }
+  }
+
+  #fail(error: unknown, sender: "client" | "broker"): void {
+    if (error instanceof Refusal) return void this.reject(error.message, error.code);
+    if (!(error instanceof ProtocolError || error instanceof ViolationError)) throw error;
+    this.#log(error.message);
+    this.close(error instanceof ProtocolError && sender === "client" ? invalidBytes(error) : error);
   }
 
   #readConnect(chunk: Uint8Array): void {
@@ -185,15 +196,16 @@ export class GatewayConnection {
       );
       return;
     }
+    const connect = rules === undefined ? command.body : confineConnect(command.body);
     this.#client.pause();
     // A client can send further commands before it receives the answer.
     this.#fromClient = (later) => void others.push(later);
     others.push(this.#first.take());
-    void this.#connect(command.body, others);
+    void this.#connect(connect, others);
   }
 
   async #connect(body: CommandConnect, waiting: readonly Uint8Array[]): Promise<void> {
-    const { network, allowed, entry, onRejected } = this.#options;
+    const { network, allowed, entry, rules, onRejected } = this.#options;
     const target = body.proxyToBrokerUrl;
     const route: Route | undefined = target === undefined ? { address: entry() } : allowed.find(target);
     if (route === undefined) {
@@ -202,6 +214,7 @@ export class GatewayConnection {
       return;
     }
     const { address, proxyTo } = route;
+    if (rules !== undefined) this.#claimed = await claimedIdentity(body, rules);
     try {
       const broker = await network.connect(address);
       if (this.#isClosed) broker.destroy();
@@ -250,7 +263,8 @@ export class GatewayConnection {
       fromBroker: needsFrames ? frameByFrame(toClient, new FrameSplitter(DELIVERY_BYTES_MAX)) : toClient,
     };
     const { rules } = this.#options;
-    const { fromClient, fromBroker } = rules === undefined ? relay : this.#guard(rules, relay, toClient);
+    this.#pageGuard = rules && this.#guard(rules, relay, toClient);
+    const { fromClient, fromBroker } = this.#pageGuard ?? relay;
     // A client with the extension is ours. It makes no such mistakes, so its frames need no decoding.
     const watch = needsFrames ? new ViolationWatch(this.#options.frameBytesMax) : undefined;
     this.#fromClient = (chunk) => {
@@ -277,9 +291,16 @@ export class GatewayConnection {
     { fromClient, fromBroker }: Record<"fromClient" | "fromBroker", Forward>,
     toClient: Forward,
   ): PageGuard {
-    const { clock, frameBytesMax } = this.#options;
+    const { clock, random, codec, budgets, frameBytesMax } = this.#options;
     return new PageGuard({
-      ...{ clock, frameBytesMax, rules, fromClient, fromBroker },
+      ...{ clock, random, codec, budgets, frameBytesMax, rules, fromClient, fromBroker },
+      claimed: this.#claimed,
+      onError: (error) => this.#fail(error, "client"),
+      onFull: () => {
+        if (this.#isClosed) return;
+        if (this.#pageGuard?.isFull) this.#client.pause();
+        else this.#resumeClient();
+      },
       answer: (frame) =>
         this.#client.queuedBytes > 2 * frameBytesMax
           ? this.#drop("the page does not read its answers")

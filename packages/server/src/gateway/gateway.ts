@@ -3,9 +3,11 @@ import {
   type Channel,
   type ClientTlsOptions,
   type Clock,
+  type Codec,
   hostAndPort,
   type Listener,
   type Network,
+  type Random,
   readServiceUrl,
   type ServerTlsOptions,
 } from "@pulsewire/runtime";
@@ -19,7 +21,8 @@ import { addressesOf, type BrokerAddress } from "./broker-address.ts";
 import { ClusterMembers } from "./cluster-members.ts";
 import { GatewayConnection } from "./gateway-connection.ts";
 import { GatewayHttp } from "./gateway-http.ts";
-import type { PageRules } from "./page-rules.ts";
+import { PageBudgets } from "./pages/page-budgets.ts";
+import type { PageRules } from "./pages/page-rules.ts";
 
 /** The maximum size of a message in a cluster with default settings. */
 const MESSAGE_SIZE_DEFAULT = 5 * 1024 * 1024;
@@ -31,6 +34,8 @@ const REQUEST_MS = 60_000;
 export interface GatewayOptions {
   network: Network;
   clock: Clock;
+  random: Random;
+  codec: Codec;
   /** The URL of the cluster, such as `pulsar://pulsar.example.com:6650`. It can name several brokers. */
   serviceUrl: string;
   /** The URL of its admin REST API. */
@@ -70,6 +75,7 @@ export class Gateway implements AsyncDisposable {
   readonly #allowed: AllowedBrokers;
   readonly #connections = new Set<GatewayConnection>();
   readonly #listeners: Listener[] = [];
+  readonly #budgets = new PageBudgets();
   #next = 0;
 
   private constructor(options: GatewayOptions) {
@@ -149,7 +155,7 @@ export class Gateway implements AsyncDisposable {
   }
 
   #accept(channel: Channel): void {
-    const { connectionsMax, onRejected, network, clock, rules } = this.#options;
+    const { connectionsMax, onRejected, network, clock, random, codec, rules } = this.#options;
     const isFull = this.#connections.size >= connectionsMax;
     const full = `the gateway has ${connectionsMax} connections, the maximum`;
     if (isFull && rules === undefined) {
@@ -160,6 +166,9 @@ export class Gateway implements AsyncDisposable {
     const connection = new GatewayConnection(channel, {
       network,
       clock,
+      random,
+      codec,
+      budgets: this.#budgets,
       frameBytesMax: this.#frameBytesMax,
       rules,
       allowed: this.#allowed,

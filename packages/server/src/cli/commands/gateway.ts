@@ -21,7 +21,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { addressesOf } from "../../gateway/broker-address.ts";
 import { Gateway } from "../../gateway/gateway.ts";
 import { isOpenCluster } from "../../gateway/open-cluster.ts";
-import { PAGE_DEFAULTS, type PageRules } from "../../gateway/page-rules.ts";
+import { PAGE_DEFAULTS, type PageRules } from "../../gateway/pages/page-rules.ts";
 import { RejectionLog } from "../../gateway/rejection-log.ts";
 import { readConsoleFile } from "../../start/read-console-file.ts";
 import { commandLog, withLogOptions } from "../command-log.ts";
@@ -59,6 +59,8 @@ interface Options extends TargetOptions {
   public?: true;
   allowAnonymous?: true;
   allowSubscriptions?: string;
+  allowSchemaUpdates?: true;
+  identityClaim?: string;
   maxProducers: number;
   maxConsumers: number;
   maxMessageRate: number;
@@ -144,6 +146,8 @@ function rulesOf(options: Options): PageRules {
   return {
     subscriptions: list(options.allowSubscriptions),
     allowsAnonymous: options.allowAnonymous === true,
+    allowsSchemaUpdates: options.allowSchemaUpdates === true,
+    identityClaim: options.identityClaim,
     producersMax: options.maxProducers,
     consumersMax: options.maxConsumers,
     messagesPerSecond: options.maxMessageRate,
@@ -224,6 +228,8 @@ function parser(): Command {
       `${IF_PUBLIC}durable subscriptions that pages may use, such as inbox-*`,
       joined,
     )
+    .option("--allow-schema-updates", `${IF_PUBLIC}let pages that send add versions to a topic's schema`)
+    .option("--identity-claim <name>", `${IF_PUBLIC}the claim of a token that names one visitor`)
     .option(
       "--max-producers <number>",
       `${IF_PUBLIC}producers of a connection`,
@@ -238,13 +244,13 @@ function parser(): Command {
     )
     .option(
       "--max-message-rate <number>",
-      `${IF_PUBLIC}messages that a connection sends in a second`,
+      `${IF_PUBLIC}messages that a page sends in a second`,
       whole("--max-message-rate", 1_000_000, 1),
       PAGE_DEFAULTS.messagesPerSecond,
     )
     .option(
       "--max-byte-rate <bytes>",
-      `${IF_PUBLIC}bytes that a connection sends in a second`,
+      `${IF_PUBLIC}unpacked bytes that a page sends in a second`,
       whole("--max-byte-rate", 1024 ** 3, 1),
       PAGE_DEFAULTS.bytesPerSecond,
     )
@@ -280,6 +286,8 @@ async function open(
     return await Gateway.open({
       network: runtime.network,
       clock: runtime.clock,
+      random: runtime.random,
+      codec: runtime.codec,
       ...backend,
       allow: list(options.allow),
       host: options.host,

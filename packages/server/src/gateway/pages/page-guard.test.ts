@@ -1,0 +1,203 @@
+import { deflateSync } from "node:zlib";
+import {
+  CommandType,
+  CompressionType,
+  createFrameDecoder,
+  encodeBatch,
+  encodeEntry,
+  encodeFrame,
+  parseEntry,
+  SchemaType,
+  ServerError,
+  verifyChecksum,
+  withBrokerEntryMetadata,
+} from "@pulsewire/protocol";
+import { ManualClock } from "@pulsewire/runtime";
+import { createNodeRuntime } from "@pulsewire/runtime/node";
+import { expect, it, vi } from "vitest";
+import { PageBudgets } from "./page-budgets.ts";
+import { PageGuard } from "./page-guard.ts";
+import { claimedIdentity } from "./page-identity.ts";
+import { PAGE_DEFAULTS } from "./page-rules.ts";
+
+const { codec, random } = createNodeRuntime();
+const token = (claims) => `e30.${Buffer.from(JSON.stringify(claims)).toString("base64url")}.x`;
+const identityOf = (data, rules = PAGE_DEFAULTS, authMethodName = "token") =>
+  claimedIdentity({ authMethodName, authData: Buffer.from(data) }, rules);
+const frameOf = (type, body, entry = new Uint8Array()) =>
+  Buffer.concat([encodeFrame({ type: CommandType[type], body }, entry.length), entry]);
+const entryOf = (payload, more) =>
+  encodeEntry({ producerName: "backend", sequenceId: 0, publishTime: 0, ...more }, payload);
+const into = (list) => (frame) =>
+  createFrameDecoder({ onFrame: (command, entry) => list.push({ ...command, entry }) }).push(frame);
+const bytes = (length) => new Uint8Array(length);
+
+function gatewayWith(settings) {
+  const clock = new ManualClock();
+  const rules = { ...PAGE_DEFAULTS, bytesPerSecond: 4000, ...settings };
+  const shared = { clock, rules, codec, random, budgets: new PageBudgets(), frameBytesMax: 1e6 };
+  const dial = async (claims = { sub: "anna" }) => {
+    const passed = [];
+    const answers = [];
+    const guard = new PageGuard({
+      ...{
+        ...shared,
+        claimed: await identityOf(token(claims), rules),
+        fromClient: into(passed),
+        answer: into(answers),
+      },
+      ...{ fromBroker: vi.fn(), onAuthenticated: vi.fn(), onRejected: vi.fn(), onFlood: vi.fn(), onFull: vi.fn() },
+    });
+    guard.fromClient(frameOf("PRODUCER", { topic: "t", producerId: 1, requestId: 1 }));
+    const sendEntry = (entry) => {
+      guard.fromClient(frameOf("SEND", { producerId: 1, sequenceId: 0 }, entry));
+      return answers.pop()?.body.message ?? "ok";
+    };
+    const accept = () => guard.fromBroker(frameOf("CONNECTED", { serverVersion: "" }));
+    return { guard, passed, answers, accept, sendEntry, send: (payload, more) => sendEntry(entryOf(payload, more)) };
+  };
+  const connect = async (claims) => {
+    const page = await dial(claims);
+    page.accept();
+    return page;
+  };
+  return { clock, dial, connect };
+}
+
+it.each([
+  ["token", undefined, token({ sub: "a", nonce: 1 }), token({ sub: "a", nonce: 2 }), token({ sub: "b" })],
+  ["token", undefined, token({ role: "a", exp: 1 }), token({ exp: 2, role: "a" }), token({ role: "b" })],
+  ["token", "uid", token({ sub: "a", uid: 1, exp: 1 }), token({ sub: "a", uid: 1 }), token({ sub: "a", uid: 2 })],
+  ["token", undefined, "opaque", "opaque", "other"],
+  ["basic", undefined, "a:old", "a:new", "b:old"],
+])("keeps an identity when its credentials are renewed (%#)", async (method, identityClaim, ...all) => {
+  const [own, renewed, other] = await Promise.all(all.map((data) => identityOf(data, { identityClaim }, method)));
+  expect(renewed.id).toBe(own.id);
+  expect([other.id, (await identityOf(all[0], { identityClaim }, "unchecked")).id]).not.toContain(own.id);
+});
+
+it("passes on nothing, and spends nothing, for credentials that the cluster has not accepted", async () => {
+  const { dial, connect } = gatewayWith({ identityClaim: "sub" });
+  const forged = await dial();
+  forged.guard.fromClient(frameOf("AUTH_RESPONSE", {}));
+  forged.send(bytes(100_000));
+  expect([forged.passed, forged.guard.isFull, (await connect()).send(bytes(1))]).toEqual([[], true, "ok"]);
+  forged.guard.fromBroker(frameOf("AUTH_CHALLENGE", {}));
+  forged.accept();
+  expect([forged.passed[0].body.producerName, forged.guard.isFull]).toEqual([
+    expect.stringMatching(/^page-0+-/),
+    false,
+  ]);
+});
+
+it("keeps a debt over reconnections and renewed tokens, and leaves others of the role a reserve", async () => {
+  const { clock, connect } = gatewayWith();
+  const visit = async (claims, size) => {
+    const page = await connect(claims);
+    const result = page.send(bytes(size));
+    page.guard.close();
+    return result;
+  };
+  expect(await visit({ sub: "a" }, 60_000)).toBe("ok");
+  await connect({ sub: "a" });
+  expect(await visit({ sub: "a" }, 1)).toContain("--max-byte-rate");
+  expect(await visit({ sub: "a", exp: 1 }, 1000)).toContain("--max-byte-rate");
+  expect(await visit({ sub: "a", exp: 2 }, 150)).toBe("ok");
+  expect(await visit({ sub: "a", exp: 3 }, 150)).toContain("--max-byte-rate");
+  expect(await visit({ sub: "b" }, 60_000)).toBe("ok");
+  await clock.advance(11_000);
+  expect(await visit({ sub: "a" }, 1000)).toBe("ok");
+});
+
+it.each([
+  [undefined, 50],
+  ["sub", 2],
+])("shares rates among open pages only if a claim names the visitor: %s", async (identityClaim, admitted) => {
+  const { connect } = gatewayWith({ identityClaim });
+  const pages = await Promise.all(Array.from({ length: 50 }, () => connect()));
+  expect(pages.filter((page) => page.send(bytes(15_000)) === "ok")).toHaveLength(admitted);
+});
+
+it("gives invented credentials no new rates if the cluster may be open", async () => {
+  const { connect } = gatewayWith({ allowsAnonymous: true });
+  const page = await connect({ sub: "a" });
+  page.send(bytes(60_000));
+  page.guard.close();
+  expect((await connect({ sub: "b" })).send(bytes(1000))).toContain("--max-byte-rate");
+});
+
+it("forgets the oldest idle budget, and none that is in use", () => {
+  const budgets = new PageBudgets();
+  budgets.create("open", true);
+  for (let i = 0; i <= 60_000; i++) budgets.release(budgets.create(`${i}`, true));
+  expect(["open", "0", "1"].map((key) => budgets.acquire(key, true)?.key)).toEqual(["open", undefined, "1"]);
+});
+
+const zlib = (uncompressedSize) => ({ compression: CompressionType.ZLIB, uncompressedSize });
+const chunk = (chunkId, more) => ({ uuid: "backend-0", chunkId, numChunksFromMsg: 2, totalChunkMsgSize: 20, ...more });
+const batchOf = (more) => encodeBatch([{ metadata: { payloadSize: 0, ...more }, payload: bytes(0) }]);
+
+it.each([
+  ["differs from its metadata", entryOf(deflateSync(bytes(100_000)), zlib(10))],
+  ["differs from its metadata", entryOf(deflateSync(bytes(100_000)), zlib(undefined))],
+  ["differs from its metadata", entryOf(batchOf(), { numMessagesInBatch: 2 })],
+  ["compacted", entryOf(batchOf({ compactedOut: true }), { numMessagesInBatch: 1 })],
+  ["in a batch", entryOf(batchOf(), { numMessagesInBatch: 1e6 })],
+  ["in a message", entryOf(bytes(1), chunk(0, { totalChunkMsgSize: 2 ** 30 }))],
+  ["a chunk without", entryOf(bytes(1), chunk(2))],
+  ["replicated", entryOf(bytes(1), { replicatedFrom: "east" })],
+  ["markers", entryOf(bytes(1), { markerType: 21 })],
+  ["transactions", entryOf(bytes(1), { txnidMostBits: 0 })],
+  ["checksum", entryOf(bytes(1)).fill(1, -1)],
+])("refuses one message and passes the next: %s (%#)", async (reason, entry) => {
+  const page = await gatewayWith().connect();
+  expect([page.sendEntry(entry), page.send(bytes(1)), page.passed.length]).toEqual([
+    expect.stringContaining(reason),
+    "ok",
+    2,
+  ]);
+});
+
+it("admits the rest of a chunked message beyond the rate, but no other chunk", async () => {
+  const { send } = await gatewayWith().connect();
+  expect([0, 1, 1].map((id) => send(bytes(10), chunk(id, zlib(60_000))) === "ok")).toEqual([true, true, false]);
+});
+
+it("refuses a chunk that is larger than its message has declared", async () => {
+  const { send } = await gatewayWith().connect();
+  send(bytes(10), chunk(0));
+  expect(send(bytes(10), chunk(1, { orderingKey: bytes(1000) }))).toContain("another size");
+});
+
+it("writes the metadata anew, without foreign names, a wrong time or unknown fields", async () => {
+  const { clock, connect } = gatewayWith();
+  const { sendEntry, passed } = await connect();
+  const known = entryOf(bytes(0), chunk(0, { publishTime: clock.now() + 61_000 })).subarray(6);
+  const head = Buffer.concat([known, Uint8Array.of(0xfa, 0x7f, 7), Buffer.from("unknown")]);
+  head.writeUInt32BE(head.length - 4);
+  sendEntry(withBrokerEntryMetadata(head, { index: 1 }));
+  const [
+    {
+      body: { producerName },
+    },
+    { entry },
+  ] = passed;
+  expect(parseEntry(entry)).toMatchObject({
+    metadata: { producerName, uuid: `${producerName}-backend-0`, publishTime: clock.now() },
+    brokerEntryMetadata: undefined,
+  });
+  expect([verifyChecksum(entry), Buffer.from(entry).includes("unknown")]).toEqual([true, false]);
+});
+
+it("keeps the order while it asks for a schema, and registers none without an answer", async () => {
+  const { clock, connect } = gatewayWith();
+  const { guard, send, passed, answers } = await connect();
+  const schema = { name: "", type: SchemaType.String, schemaData: bytes(0) };
+  guard.fromClient(frameOf("PRODUCER", { topic: "t", producerId: 2, requestId: 2, schema }));
+  send(bytes(1));
+  guard.fromClient(frameOf("PONG", {}));
+  await clock.advance(20_000);
+  await expect.poll(() => passed.length).toBe(4);
+  expect(passed.slice(1).map(({ type }) => type)).toEqual([CommandType.GET_SCHEMA, CommandType.PONG, CommandType.SEND]);
+  expect(answers).toMatchObject([{ body: { requestId: 2, error: ServerError.ServiceNotReady } }]);
+});
