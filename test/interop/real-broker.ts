@@ -80,6 +80,7 @@ export async function startRealBroker(
     WEB_PORT: `${web}`,
     BK_PORT: `${await freePort()}`,
     ZK_PORT: `${await freePort()}`,
+    ADMIN_TOKEN: token ?? "",
     // These brokers run briefly and are never measured, so Java's optimizing compiler would only cost time.
     ...(hasDefaults ? { JAVA_EXTRA: "-XX:TieredStopAtLevel=1" } : {}),
   };
