@@ -1,6 +1,7 @@
 import { MessageId, tokenAuthentication } from "@pulsewire/client";
 import { watch$ } from "@pulsewire/client/rxjs";
 import { CommandType, createFrameDecoder, encodeFrame, ServerError } from "@pulsewire/protocol";
+import { sha256 } from "@pulsewire/runtime/node";
 import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -33,6 +34,7 @@ async function start(options = {}) {
   const gateway = await Gateway.open({
     ...runtime,
     ...places,
+    sha256,
     serviceUrl,
     adminUrl,
     connectionsMax: 9,

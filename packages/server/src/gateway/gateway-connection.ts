@@ -17,7 +17,7 @@ import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter } from "./frame-splitter.t
 import { LookupRelay } from "./lookup-relay.ts";
 import { confineConnect } from "./pages/confine.ts";
 import { PageGuard, type PageGuardOptions } from "./pages/page-guard.ts";
-import { ANONYMOUS, claimedIdentity } from "./pages/page-identity.ts";
+import { ANONYMOUS, claimedIdentity, type Sha256 } from "./pages/page-identity.ts";
 import type { PageRules } from "./pages/page-rules.ts";
 import { Refusal } from "./pages/refusal.ts";
 import { ViolationWatch } from "./violation-watch.ts";
@@ -38,6 +38,7 @@ const NO_CONNECT = "the client did not send CONNECT in time; send it right after
 export interface GatewayConnectionOptions extends Pick<PageGuardOptions, "random" | "codec" | "budgets"> {
   network: Network;
   clock: Clock;
+  sha256: Sha256;
   allowed: AllowedBrokers;
   /** Returns the broker for clients that do not name one. They use it for lookups. */
   entry(): BrokerAddress;
@@ -214,7 +215,7 @@ export class GatewayConnection {
       return;
     }
     const { address, proxyTo } = route;
-    if (rules !== undefined) this.#claimed = await claimedIdentity(body, rules);
+    if (rules !== undefined) this.#claimed = await claimedIdentity(body, rules, this.#options.sha256);
     try {
       const broker = await network.connect(address);
       if (this.#isClosed) broker.destroy();

@@ -22,6 +22,7 @@ import { ClusterMembers } from "./cluster-members.ts";
 import { GatewayConnection } from "./gateway-connection.ts";
 import { GatewayHttp } from "./gateway-http.ts";
 import { PageBudgets } from "./pages/page-budgets.ts";
+import type { Sha256 } from "./pages/page-identity.ts";
 import type { PageRules } from "./pages/page-rules.ts";
 
 /** The maximum size of a message in a cluster with default settings. */
@@ -36,6 +37,7 @@ export interface GatewayOptions {
   clock: Clock;
   random: Random;
   codec: Codec;
+  sha256: Sha256;
   /** The URL of the cluster, such as `pulsar://pulsar.example.com:6650`. It can name several brokers. */
   serviceUrl: string;
   /** The URL of its admin REST API. */
@@ -155,7 +157,7 @@ export class Gateway implements AsyncDisposable {
   }
 
   #accept(channel: Channel): void {
-    const { connectionsMax, onRejected, network, clock, random, codec, rules } = this.#options;
+    const { connectionsMax, onRejected, network, clock, random, codec, sha256, rules } = this.#options;
     const isFull = this.#connections.size >= connectionsMax;
     const full = `the gateway has ${connectionsMax} connections, the maximum`;
     if (isFull && rules === undefined) {
@@ -168,6 +170,7 @@ export class Gateway implements AsyncDisposable {
       clock,
       random,
       codec,
+      sha256,
       budgets: this.#budgets,
       frameBytesMax: this.#frameBytesMax,
       rules,

@@ -6,6 +6,7 @@ import {
   readServiceUrl,
   type ServerRuntime,
 } from "@pulsewire/runtime";
+import { sha256 } from "@pulsewire/runtime/node";
 import { WebService } from "@pulsewire/runtime/web-service";
 import { CliParser, examples } from "@pulsewire/tools/cli-parser";
 import type { CliCommand } from "@pulsewire/tools/command";
@@ -288,6 +289,7 @@ async function open(
       clock: runtime.clock,
       random: runtime.random,
       codec: runtime.codec,
+      sha256,
       ...backend,
       allow: list(options.allow),
       host: options.host,

@@ -62,6 +62,8 @@ export class PageEntries {
     if (!verifyChecksum(entry)) throw new Refusal("the checksum of the message is wrong", ServerError.ChecksumError);
     const parsed = parseEntry(entry);
     const { metadata, payload } = parsed;
+    if (send.isChunk && (metadata.chunkId === undefined || metadata.numChunksFromMsg === undefined))
+      throw forbidden("a chunk without its number");
     if (producer !== undefined && isChunk(metadata)) this.#countChunk(send, parsed, entry.length, producer);
     else this.#count(send, metadata, entry.length + Math.max(0, declaredBytes(metadata) - payload.length));
     const page = Object.assign({ producer }, this.#page);

@@ -13,7 +13,7 @@ import {
   withBrokerEntryMetadata,
 } from "@pulsewire/protocol";
 import { ManualClock } from "@pulsewire/runtime";
-import { createNodeRuntime } from "@pulsewire/runtime/node";
+import { createNodeRuntime, sha256 } from "@pulsewire/runtime/node";
 import { expect, it, vi } from "vitest";
 import { PageBudgets } from "./page-budgets.ts";
 import { PageGuard } from "./page-guard.ts";
@@ -23,7 +23,7 @@ import { PAGE_DEFAULTS } from "./page-rules.ts";
 const { codec, random } = createNodeRuntime();
 const token = (claims) => `e30.${Buffer.from(JSON.stringify(claims)).toString("base64url")}.x`;
 const identityOf = (data, rules = PAGE_DEFAULTS, authMethodName = "token") =>
-  claimedIdentity({ authMethodName, authData: Buffer.from(data) }, rules);
+  claimedIdentity({ authMethodName, authData: Buffer.from(data) }, rules, sha256);
 const frameOf = (type, body, entry = new Uint8Array()) =>
   Buffer.concat([encodeFrame({ type: CommandType[type], body }, entry.length), entry]);
 const entryOf = (payload, more) =>
@@ -167,6 +167,12 @@ it("refuses a chunk that is larger than its message has declared", async () => {
   const { send } = await gatewayWith().connect();
   send(bytes(10), chunk(0));
   expect(send(bytes(10), chunk(1, { orderingKey: bytes(1000) }))).toContain("another size");
+});
+
+it("refuses a command that calls a whole message a chunk", async () => {
+  const { guard, answers } = await gatewayWith().connect();
+  guard.fromClient(frameOf("SEND", { producerId: 1, sequenceId: 0, isChunk: true }, entryOf(bytes(1))));
+  expect(answers).toMatchObject([{ body: { error: ServerError.NotAllowedError } }]);
 });
 
 it("writes the metadata anew, without foreign names, a wrong time or unknown fields", async () => {

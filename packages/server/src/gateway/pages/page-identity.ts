@@ -1,12 +1,14 @@
 import type { CommandConnect } from "@pulsewire/protocol";
 import { toBase64 } from "@pulsewire/runtime";
-import { sha256 } from "@pulsewire/runtime/node";
 import { decodeJwt, errors } from "jose";
 import type { PageRules } from "./page-rules.ts";
 
 export const IDENTITY_DIGITS = 24;
 /** The claims that change when a token is renewed. */
 const RENEWED_CLAIMS: readonly string[] = ["exp", "iat", "nbf", "jti"];
+
+/** Calculates the SHA-256 hash of bytes as hexadecimal digits. */
+export type Sha256 = (bytes: Uint8Array) => Promise<string>;
 
 /** Who uses a connection. It depends only on the credentials, so all gateways agree on it. */
 export interface PageIdentity {
@@ -31,8 +33,11 @@ export const ANONYMOUS: PageIdentity = {
 export async function claimedIdentity(
   { authMethodName: method, authData }: CommandConnect,
   { identityClaim, allowsAnonymous }: PageRules,
+  sha256: Sha256,
 ): Promise<PageIdentity> {
   if (!authData?.length) return ANONYMOUS;
+  const hashOf = async (value: unknown): Promise<string> =>
+    (await sha256(new TextEncoder().encode(JSON.stringify(value)))).slice(0, IDENTITY_DIGITS);
   const text = new TextDecoder().decode(authData);
   const credentials = await hashOf(toBase64(authData));
   const claims = method === "token" ? claimsOf(text) : undefined;
@@ -68,8 +73,4 @@ function textOf(claim: unknown): string {
     .flat()
     .filter((part) => typeof part !== "object")
     .join("\n");
-}
-
-async function hashOf(value: unknown): Promise<string> {
-  return (await sha256(new TextEncoder().encode(JSON.stringify(value)))).slice(0, IDENTITY_DIGITS);
 }
