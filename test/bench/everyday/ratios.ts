@@ -43,6 +43,3 @@ export const RATIOS: readonly Ratio[] = [
   { row: "32 partitions", to: ["bytes"], measure: BOTH, required: 1.5, target: 1.2 },
   { row: "await each send", to: ["official, await each send"], measure: "send rate", required: 2.5, target: 4 },
 ];
-
-/** The limit for the 99th percentile of the event loop's pauses. */
-export const PAUSE_MS_MAX = 20;

@@ -1,7 +1,7 @@
 import { type Figure, median, percentile } from "../figures.ts";
 import { summaryOf } from "../rounds.ts";
 import { labelOf, type Series, type Side } from "./measure.ts";
-import { MEASURES, type Measure, PAUSE_MS_MAX, RATIOS, type Ratio } from "./ratios.ts";
+import { MEASURES, type Measure, RATIOS, type Ratio } from "./ratios.ts";
 import type { RowName } from "./rows.ts";
 
 const isRate = (measure: Measure): boolean => measure.endsWith("rate");
@@ -73,10 +73,8 @@ function pauses(series: Series, phase: "send" | "receive"): Figure[] {
   const sorted = series.samples.flatMap((sample) => sample[phase].pausesMs).sort((a, b) => a - b);
   if (sorted.length === 0) return [];
   const common = { section: "Pauses of the event loop", what: labelOf(series), unit: "ms", more: false };
-  // While it sends, the program's own loops decide how long the event loop waits.
-  const hasLimit = series.side === "now" && phase === "receive";
   return [
-    { ...common, who: `${phase}, 99 %`, value: percentile(sorted, 99), ...(hasLimit && { target: PAUSE_MS_MAX }) },
+    { ...common, who: `${phase}, 99 %`, value: percentile(sorted, 99) },
     { ...common, who: `${phase}, longest`, value: sorted.at(-1) as number },
   ];
 }

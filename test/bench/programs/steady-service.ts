@@ -1,16 +1,11 @@
 // A service whose messages arrive one by one, and whose consumer keeps up. Its argument is a `Service` in JSON.
 // It prints a `Period` for its start, and then one for each line of its input. The first line is the rate to send at.
 import { createRequire } from "node:module";
-import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import type * as Api from "@pulsewire/pulsar-client";
 import { z } from "zod";
 
-export type Transport =
-  | { readonly kind: "pulsewire" }
-  | { readonly kind: "official"; readonly path: string }
-  /** The same values and checks, sent to a process that only returns them. */
-  | { readonly kind: "socket"; readonly port: number };
+export type Transport = { readonly kind: "pulsewire" } | { readonly kind: "official"; readonly path: string };
 
 export type Service = Transport & { readonly serviceUrl: string; readonly topic: string };
 
@@ -76,16 +71,7 @@ async function openOfficial({ serviceUrl, topic }: Service, path: string): Promi
   };
 }
 
-function openSocket(port: number): Endpoint {
-  const socket = connect({ port, host: "127.0.0.1", noDelay: true });
-  return {
-    send: (order) => socket.write(`${write(order)}\n`),
-    listen: (handle) => createInterface(socket).on("line", (line) => handle(read(line))),
-  };
-}
-
-function open(service: Service): Endpoint | Promise<Endpoint> {
-  if (service.kind === "socket") return openSocket(service.port);
+function open(service: Service): Promise<Endpoint> {
   return service.kind === "official" ? openOfficial(service, service.path) : openOurs(service);
 }
 

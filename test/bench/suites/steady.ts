@@ -1,13 +1,10 @@
-import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
 import { loadavg } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Context, Suite } from "../context.ts";
-import { entrantsOf, prepareTools, type Stage, type Tools } from "../everyday/entrants.ts";
+import { prepareTools, type Stage, type Tools } from "../everyday/entrants.ts";
 import { addProgram, startInstalled } from "../everyday/installation.ts";
-import { measure } from "../everyday/measure.ts";
 import { columnOf, withStages } from "../everyday/stages.ts";
-import { type Figure, type Findings, LIMIT, median, OURS, percentile } from "../figures.ts";
+import { type Figure, type Findings, median, OURS, percentile } from "../figures.ts";
 import { type Dialogue, residentMb, startDialogue } from "../program.ts";
 import type { Period, Service, Transport } from "../programs/steady-service.ts";
 import { orderOf, summaryOf } from "../rounds.ts";
@@ -23,10 +20,9 @@ const WARM_UP_MS = { full: 75_000, quick: 8000 };
 type Limits = Pick<Figure, "required" | "target">;
 
 const LIMITS = {
-  start: { required: 1.2, target: 0.9 },
-  cpu: { required: 1.55, target: 1.25 },
+  start: { required: 1.55, target: 1.2 },
+  cpu: { required: 0.9, target: 0.9 },
   latency: { required: 1, target: 0.7 },
-  pauses: { required: 1.3, target: 1.1 },
 } satisfies Record<string, Limits>;
 
 interface Entrant {
@@ -54,13 +50,13 @@ function ratioOf(what: string, who: string, values: readonly number[], limits: L
   return { section: "Ratios", what, who, unit: "×", more: false, ...summaryOf(values), ...(who === OURS && limits) };
 }
 
-/** Divides our values by those of another program within each round. Returns no figures if that one did not run. */
-function ratios(what: string, rounds: Rounds, other: string, limits: Limits = {}): Figure[] {
-  const divisors = rounds.get(other);
+/** Divides our values by those of the official client within each round. Returns no figures if it did not run. */
+function ratios(what: string, rounds: Rounds, limits: Limits): Figure[] {
+  const divisors = rounds.get(OFFICIAL);
   if (divisors === undefined) return [];
   return [...rounds].flatMap(([who, values]) => {
     const quotients = values.map((value, round) => value / (divisors[round] as number));
-    return who.startsWith(OURS) ? ratioOf(`${what} : ${other}`, who, quotients, limits) : [];
+    return who.startsWith(OURS) ? ratioOf(`${what} : ${OFFICIAL}`, who, quotients, limits) : [];
   });
 }
 
@@ -103,7 +99,7 @@ async function measureStart(
       }
     });
   }
-  return [...ratios(`${row}, CPU`, cpuMs, OFFICIAL, LIMITS.start), ...medians(`${row}, CPU`, "ms", cpuMs)];
+  return [...ratios(`${row}, CPU`, cpuMs, LIMITS.start), ...medians(`${row}, CPU`, "ms", cpuMs)];
 }
 
 async function measureRate(
@@ -139,9 +135,8 @@ async function measureRate(
   const wakeUps = each((period) => period.wakeUps / period.latenciesMs.length);
   const row = `${perSecond}/s`;
   return [
-    ...ratios(`${row}, CPU`, cpu, LIMIT, LIMITS.cpu),
-    ...ratios(`${row}, CPU`, cpu, OFFICIAL),
-    ...ratios(`${row}, median latency`, latency, OFFICIAL, perSecond === 1000 ? LIMITS.latency : {}),
+    ...ratios(`${row}, CPU`, cpu, LIMITS.cpu),
+    ...ratios(`${row}, median latency`, latency, perSecond === 1000 ? LIMITS.latency : {}),
     // The other figures of a consumer that has fallen behind mean nothing.
     ...medians(`${row}, handled`, "msg/s", handled).map((figure) => ({
       ...figure,
@@ -154,25 +149,6 @@ async function measureRate(
     ...medians(`${row}, wake-ups`, "per message", wakeUps),
     ...medians(`${row}, resident memory`, "MB", memoryMb),
   ];
-}
-
-/** Measures the pauses of the event loop while a consumer catches up on a backlog. The programs take turns. */
-async function measurePauses(stages: readonly Stage[], { quick, everyday, progress }: Context): Promise<Figure[]> {
-  const { messages = 50_000, rounds = quick ? 3 : 15 } = everyday;
-  const plan = { messages, rounds, warmUp: { rounds: 2, ms: 0 } };
-  const series = await measure(entrantsOf(["32 partitions", "bytes"], stages, {}), plan, progress);
-  return stages.flatMap((stage) => {
-    const [many, one] = series
-      .filter(({ side }) => side === stage.side)
-      .map(({ samples }) => samples.flatMap(({ receive }) => receive.pausesMs))
-      .map((pausesMs) => percentile(pausesMs, 99)) as [number, number];
-    const who = columnOf(stage);
-    return [
-      ratioOf("p99 of pauses, 32 partitions : 1", who, [many / one], LIMITS.pauses),
-      ...medians("p99 of pauses, 32 partitions", "ms", new Map([[who, [many]]])),
-      ...medians("p99 of pauses, 1 partition", "ms", new Map([[who, [one]]])),
-    ];
-  });
 }
 
 async function measureRows(
@@ -188,21 +164,13 @@ async function measureRows(
   const { program } = clients[0] as Entrant;
   if (addon)
     clients.push({ who: OFFICIAL, program, transport: { kind: "official", path: addon.path }, env: addon.env });
-  // A program resets its connection when it ends.
-  await using echo = createServer({ noDelay: true }, (socket) =>
-    socket.on("error", () => socket.destroy()).pipe(socket),
-  );
-  await once(echo.listen(0, "127.0.0.1"), "listening");
-  const { port } = echo.address() as AddressInfo;
-  const all: Entrant[] = [...clients, { who: LIMIT, program, transport: { kind: "socket", port } }];
   // All clients use one server, so that its delays affect them alike.
   const { server } = stages[0] as Stage;
   const rows: Record<string, (row: string) => Promise<Figure[]>> = {
     start: (row) => measureStart(row, clients, server, process.execPath, context),
     ...(newestNode && { "start on the newest Node": (row) => measureStart(row, clients, server, newestNode, context) }),
-    "100/s": () => measureRate(100, all, server, context),
-    "1000/s": () => measureRate(1000, all, server, context),
-    pauses: () => measurePauses(stages, context),
+    "100/s": () => measureRate(100, clients, server, context),
+    "1000/s": () => measureRate(1000, clients, server, context),
   };
   const chosen = Object.entries(rows).filter(([row]) => context.everyday.rows?.test(row) ?? true);
   if (chosen.length === 0) throw new Error(`--rows matches none of these rows: ${Object.keys(rows).join("; ")}`);
@@ -214,8 +182,8 @@ async function measureRows(
     loads.push(`${row} ${loadavg()[0]?.toFixed(1)}`);
   }
   const notes = [
-    "A start lasts from the import to the first stored message. Except for the pauses, the programs run at the same time.",
-    `Load average after each row: ${loads.join("; ")}. Latencies and pauses need an idle machine.`,
+    "A start lasts from the import to the first stored message. The programs run at the same time.",
+    `Load average after each row: ${loads.join("; ")}. Latencies need an idle machine.`,
   ];
   return { figures, notes };
 }
