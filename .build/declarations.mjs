@@ -77,6 +77,8 @@ function emit(source, temporary, seen, external) {
     fileName: source,
     compilerOptions: options,
     reportDiagnostics: true,
+    // The docstrings are copied as text.
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
   });
   for (const { messageText } of diagnostics ?? []) {
     throw new Error(`${relative(root, source)}: ${ts.flattenDiagnosticMessageText(messageText, "\n")}`);

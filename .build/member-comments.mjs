@@ -1,18 +1,17 @@
-import ts from "typescript";
+import { parseAst } from "rollup/parseAst";
 
-/** Removes the docstrings that esbuild keeps on the members of classes. Keeps all lines in place for the source map. */
+/** Removes the comments that esbuild keeps on the members of classes. Keeps all lines in place for the source map. */
 export function withoutDocstrings(text) {
-  const ranges = [];
-  const visit = (node) => {
-    if (ts.isClassElement(node)) ranges.push(...(ts.getLeadingCommentRanges(text, node.pos) ?? []));
-    ts.forEachChild(node, visit);
-  };
-  visit(ts.createSourceFile("module.js", text, ts.ScriptTarget.Latest));
+  if (!text.includes("/**")) return text;
+  const classes = parseAst(text).body.filter(({ type }) => type === "ClassDeclaration");
   let kept = "";
   let from = 0;
-  for (const { pos, end } of ranges.filter(({ pos }) => text.startsWith("/**", pos))) {
-    kept += text.slice(from, pos).replace(/ +$/, "") + text.slice(pos, end).replace(/.+/g, "");
-    from = end;
+  for (const { body } of classes) {
+    for (const [i, { start }] of body.body.entries()) {
+      const gap = body.body[i - 1]?.end ?? body.start + 1;
+      kept += text.slice(from, gap) + text.slice(gap, start).replaceAll(/.+\n/g, "\n");
+      from = start;
+    }
   }
   return kept + text.slice(from);
 }

@@ -7,21 +7,14 @@
 // package.json, are bundled.
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { build } from "esbuild";
+import { bundle, compile } from "./compile.mjs";
+import { convert } from "./convert.mjs";
 import { declarations } from "./declarations.mjs";
 import { lineMap } from "./line-map.mjs";
-import { withoutDocstrings } from "./member-comments.mjs";
+import { commonJsChunks, link, pageModules } from "./link.mjs";
 import { notices } from "./notices.mjs";
 import { folderOf } from "./packages.mjs";
-import {
-  commonJsLinks,
-  embeddedZstd,
-  fewChunks,
-  importedLibraries,
-  pageStubs,
-  separateCommonJs,
-  smallProtobufjs,
-} from "./plugins.mjs";
+import { fewChunks, importedLibraries, pageStubs, separateCommonJs } from "./plugins.mjs";
 
 const root = resolve(import.meta.dirname, "..");
 const folder = process.cwd();
@@ -62,122 +55,64 @@ function entries() {
   return { node, browser, programs, onlyCommonJs };
 }
 
-/** Bundles entries to ES modules with shared chunks. Returns the files, and the source files that they contain. */
-async function bundle(entryPoints, { outdir, plugins = [] }) {
-  const result = await build({
-    absWorkingDir: folder,
-    entryPoints,
-    outdir,
-    bundle: true,
-    splitting: true,
-    format: "esm",
-    platform: "node",
-    target: "node20",
-    conditions: ["source"],
-    alias,
-    external,
-    // Libraries in CommonJS become ES modules, which have no `__dirname`.
-    define: { __dirname: "import.meta.dirname" },
-    chunkNames: "chunk-[hash]",
-    legalComments: "none",
-    logLevel: "warning",
-    metafile: true,
-    sourcemap: "external",
-    sourcesContent: false,
-    write: false,
-    plugins: [...plugins, smallProtobufjs, embeddedZstd],
-  });
-  const maps = new Map(result.outputFiles.map(({ path, text }) => [path, text]));
-  const files = Object.entries(result.metafile.outputs)
-    .filter(([path]) => path.endsWith(".js"))
-    .map(([path, { inputs, exports, imports }]) => {
-      const full = join(folder, path);
-      const ours = Object.keys(inputs).some((input) => !input.includes("node_modules"));
-      const map = ours ? JSON.parse(maps.get(`${full}.map`)) : undefined;
-      return {
-        name: basename(path),
-        text: maps.get(full),
-        map,
-        exports,
-        imports: imports.map((imported) => imported.path),
-      };
-    });
-  return { files, inputs: Object.keys(result.metafile.inputs) };
-}
-
-const sourcesUsed = new Set();
-
-/** Writes a module and its source map, which refers to the copies of the source files in `dist/sources`. */
-function writeModule(path, text, map) {
+/** Writes a module, and its source map if it has one. The map names the source files, which the package does not contain. */
+function writeModule(name, text, map) {
+  const path = join(dist, name);
   mkdirSync(dirname(path), { recursive: true });
-  if (map === undefined) return writeFileSync(path, text);
-  const fileOf = (source) => resolve(dirname(path), source);
+  const pathOf = (source) => relative(root, resolve(dist, source)).replaceAll(sep, "/");
   // Generated code and libraries are as readable without a map.
-  const lines = lineMap(map, (source) => !/node_modules|\/gen\/|\.json$/.test(source) && existsSync(fileOf(source)));
-  const sources = lines.sources.map((source) => {
-    sourcesUsed.add(fileOf(source));
-    return relative(dirname(path), copyOf(fileOf(source)))
-      .split(sep)
-      .join("/");
-  });
+  const isOurs = (source) => !/node_modules|\/gen\/|\.json$/.test(source) && existsSync(resolve(dist, source));
+  if (!map?.sources.some(isOurs)) return writeFileSync(path, text);
+  const lines = lineMap(map, isOurs);
+  const sources = lines.sources.map((source) => `sources/${pathOf(source)}`);
   writeFileSync(`${path}.map`, JSON.stringify({ ...lines, sources }));
-  writeFileSync(path, `${text.trimEnd()}\n//# sourceMappingURL=${basename(path)}.map\n`);
+  writeFileSync(path, `${text.trimEnd()}\n//# sourceMappingURL=${name}.map\n`);
 }
 
-const copyOf = (file) => join(dist, "sources", relative(root, file));
-
-/** Returns the first line of a module, which runs before its imports. */
-function bannerOf(text, isEntry) {
-  const completing = isEntry ? '"use strict"; require("./outside.cjs").completeSandbox();' : "";
-  return text.includes("import.meta") ? `${completing}var { importMeta } = require("./outside.cjs");` : completing;
+/** Returns the first line of a chunk, which runs before its imports. */
+function intro(chunk, needsMeta) {
+  const completing = chunk in node ? '"use strict"; require("./outside.cjs").completeSandbox();' : "";
+  return needsMeta ? `${completing}var { importMeta } = require("./outside.cjs");` : completing;
 }
 
 /** Returns the last lines of an entry. Node would take `module.exports = require(…)` for a re-export of `outside.cjs`. */
-function footerOf(entry) {
+function outro(chunk) {
+  if (!(chunk in node)) return "";
   const naming = 'require("./outside.cjs").nameClasses(module.exports);';
-  if (!settings.replaceable?.includes(entry)) return naming;
+  if (!settings.replaceable?.includes(chunk)) return naming;
   return `${naming}\n{ const { replaceable } = require("./outside.cjs"); module.exports = replaceable(module.exports); }`;
 }
 
-/**
- * Returns the last line of a chunk, which exports plain properties. esbuild exports each name through two getters, and
- * other chunks would call them for each use. No module assigns to its exports later.
- */
-function plainExports(names) {
-  const list = names.map((name) => (name === "default" ? "default: byDefault" : name)).join(", ");
-  return `{ const { ${list} } = module.exports; module.exports = { __esModule: true, ${list} }; }`;
+/** Returns the call with which a chunk loads a module from outside the package, also in the bundle of an application. */
+function loading(chunk, name) {
+  const call = (method, ...rest) => `require("./outside.cjs").${method}(${rest.join(", ")})`;
+  const requiring = `() => require("${name}")`;
+  if (name === "ws") return call("loadWs", requiring);
+  if (name === "classic-level") return call("loadInstalled", `"${name}"`, requiring);
+  const isPeer = Object.keys(manifest.peerDependenciesMeta ?? {}).some((peer) => `${name}/`.startsWith(`${peer}/`));
+  if (!isPeer) return call("load", requiring);
+  // vitest cannot be loaded with `require`, but a test can reach the copy that runs it.
+  const finding = name === "vitest" ? '() => globalThis.__vitest_index__ ?? require("vitest")' : requiring;
+  const user = chunk in node && chunk !== "index" ? `${manifest.name}/${chunk}` : manifest.name;
+  return call("loadPeer", `"${user}"`, `"${name}"`, finding);
 }
 
-/**
- * Writes a file of the ES module build as CommonJS. esbuild cannot split CommonJS output into chunks, so each chunk is
- * converted alone.
- */
-async function writeCommonJs({ name, text, map, exports = [] }) {
-  const inline =
-    map === undefined
-      ? text
-      : `${text}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(JSON.stringify(map)).toString("base64")}`;
-  const isEntry = node[nameOf(name)] !== undefined;
-  const entry = isEntry && name !== "index.js" ? `${manifest.name}/${nameOf(name)}` : manifest.name;
-  const outfile = join(dist, `${nameOf(name)}.cjs`);
-  const { outputFiles } = await build({
-    stdin: { contents: inline, sourcefile: name, resolveDir: dist },
-    outfile,
-    bundle: true,
-    format: "cjs",
-    platform: "node",
-    target: "node20",
-    supported: { "dynamic-import": false },
-    define: { "import.meta": "importMeta" },
-    banner: { js: bannerOf(text, isEntry) },
-    footer: { js: isEntry ? footerOf(nameOf(name)) : exports.length > 0 ? plainExports(exports) : "" },
-    sourcemap: "external",
-    sourcesContent: false,
-    write: false,
-    plugins: [commonJsLinks({ entry, peers: Object.keys(manifest.peerDependenciesMeta ?? {}) })],
-  });
-  const textOf = (file) => outputFiles.find(({ path }) => path === file).text;
-  writeModule(outfile, textOf(outfile), map && JSON.parse(textOf(`${outfile}.map`)));
+const hooks = { intro, outro, loading };
+/** Our CommonJS sources, by the paths with which the chunks load them. */
+const commonJsSources = new Map();
+const forNode = { alias, external, sourcemap: "external", plugins: [separateCommonJs(commonJsSources)] };
+
+/** Writes CommonJS chunks, and the ES modules that export the objects of their entries again. */
+function writeCommonJs(chunks) {
+  for (const chunk of chunks) {
+    writeModule(`${chunk.name}.cjs`, chunk.code, chunk.map);
+    if (chunk.name in node && !onlyCommonJs.has(chunk.name)) writeExports(chunk);
+  }
+  for (const [path, source] of commonJsSources) {
+    if (!chunks.some(({ imports }) => imports.includes(path))) continue;
+    const text = readFileSync(source, "utf8").replaceAll(/require\("(.+?)"\)/g, (_, name) => loading(path, name));
+    writeModule(path, text);
+  }
 }
 
 /**
@@ -185,7 +120,7 @@ async function writeCommonJs({ name, text, map, exports = [] }) {
  * `import` analyses the text of the module first and takes twice as long. Bundlers need the `import`.
  */
 function writeExports({ name, exports }) {
-  const file = `./${nameOf(name)}.cjs`;
+  const file = `./${name}.cjs`;
   const names = exports.filter((exported) => exported !== "default").sort();
   const hasDefault = names.length < exports.length;
   // In Node, the default import of a CommonJS module is the object with all its exports.
@@ -206,8 +141,8 @@ function writeExports({ name, exports }) {
     ...(hasDefault ? ["export default all.default ?? all;"] : []),
     `export const { ${names.join(", ")} } = all;`,
   ];
-  writeFileSync(join(dist, name), `${required.join("\n")}\n`);
-  writeFileSync(join(dist, "module", name), `${bundled.join("\n")}\n`);
+  writeModule(`${name}.js`, `${required.join("\n")}\n`);
+  writeModule(`module/${name}.js`, `${bundled.join("\n")}\n`);
 }
 
 /**
@@ -224,10 +159,34 @@ async function buildModules(node) {
       );
     },
   };
-  const picked = Object.fromEntries(modules.map((name) => [name, node[name]]));
-  const built = await bundle(picked, { outdir: "dist", plugins: [sharing, separateCommonJs(commonJsSources)] });
-  for (const { name, text, map } of built.files) writeModule(join(dist, name), text, map);
-  return built.inputs;
+  const entryPoints = Object.fromEntries(modules.map((name) => [name, node[name]]));
+  const { files, inputs } = await bundle({ ...forNode, entryPoints, plugins: [sharing, ...forNode.plugins] });
+  for (const { fileName, code, map } of files) writeModule(fileName, code, map);
+  return inputs;
+}
+
+/** Builds the code for Node and for browsers with Rollup, so that programs load the least. Returns the source files. */
+async function buildLinked() {
+  const entryPoints = { ...node, ...programs };
+  const names = Object.keys(entryPoints);
+  for (const [name, source] of Object.entries(browser)) if (source !== node[name]) entryPoints[`page-${name}`] = source;
+  const { modules, inputs } = await compile({ ...forNode, entryPoints });
+  const linked = await link(entryPoints, modules);
+  writeCommonJs(await commonJsChunks(linked, names, hooks));
+  for (const { fileName, code } of await pageModules(linked, browser)) writeModule(`browser/${fileName}`, code);
+  return inputs;
+}
+
+/** Builds the code for Node and for browsers with esbuild alone, which is much faster. Returns the source files. */
+async function buildBundled() {
+  const plugins = [...forNode.plugins];
+  if (settings.fewNodeChunks) plugins.push(fewChunks(folder, node.index, settings.fewNodeChunks.except));
+  const built = await bundle({ ...forNode, entryPoints: { ...node, ...programs }, plugins });
+  writeCommonJs(await Promise.all(built.files.map((file) => convert(file, hooks))));
+  const forPages = [pageStubs(settings.pageStubs ?? []), importedLibraries];
+  const pages = await bundle({ alias, external, entryPoints: browser, plugins: forPages });
+  for (const { fileName, code } of pages.files) writeModule(`browser/${fileName}`, code);
+  return [...built.inputs, ...pages.inputs];
 }
 
 /** Writes the types once, as CommonJS. The types of an ES module refer to them. */
@@ -247,33 +206,9 @@ async function writeTypes(all) {
 
 const { node, browser, programs, onlyCommonJs } = entries();
 rmSync(dist, { recursive: true, force: true });
-mkdirSync(join(dist, "module"), { recursive: true });
 cpSync(join(import.meta.dirname, "outside.cjs"), join(dist, "outside.cjs"));
 
-const commonJsSources = new Map();
-const nodePlugins = [separateCommonJs(commonJsSources)];
-if (settings.fewNodeChunks) nodePlugins.push(fewChunks(folder, node.index, settings.fewNodeChunks.except));
-const built = await bundle({ ...node, ...programs }, { outdir: "dist", plugins: nodePlugins });
-const inputs = new Set(built.inputs);
-await Promise.all(built.files.map(writeCommonJs));
-for (const [path, source] of commonJsSources) {
-  if (!built.files.some(({ imports }) => imports.includes(path))) continue;
-  await writeCommonJs({ name: basename(path), text: readFileSync(source, "utf8") });
-}
-for (const file of built.files) {
-  if (node[nameOf(file.name)] !== undefined && !onlyCommonJs.has(nameOf(file.name))) writeExports(file);
-}
-if (settings.modules !== undefined) for (const input of await buildModules(node)) inputs.add(input);
-if (Object.keys(browser).length > 0) {
-  const plugins = [pageStubs(settings.pageStubs ?? []), importedLibraries];
-  if (settings.fewChunks) plugins.push(fewChunks(folder, browser.index));
-  const pages = await bundle(browser, { outdir: "dist/browser", plugins });
-  // Only bundlers read these modules, and the copies of the sources have the docstrings.
-  for (const { name, text, map } of pages.files) {
-    writeModule(join(dist, "browser", name), map === undefined ? text : withoutDocstrings(text), map);
-  }
-  for (const input of pages.inputs) inputs.add(input);
-}
-for (const file of sourcesUsed) cpSync(file, copyOf(file));
+const inputs = await (settings.linked ? buildLinked() : buildBundled());
+if (settings.modules !== undefined) inputs.push(...(await buildModules(node)));
 writeFileSync(join(dist, "THIRD-PARTY-NOTICES.md"), notices(folder, inputs));
-console.log(`${manifest.name}: ${built.files.length} modules, ${await writeTypes(node)} declarations`);
+console.log(`${manifest.name}: ${new Set(inputs).size} source files, ${await writeTypes(node)} declarations`);

@@ -67,7 +67,12 @@ export function copyDependencies(name, target, { only, shared = target } = {}) {
 }
 
 async function runScript(script, cwd) {
-  const { stderr } = await promisify(execFile)(process.execPath, [script], { cwd });
+  // The compilers create many short-lived objects, which a larger young generation collects less often.
+  const { stderr } = await promisify(execFile)(
+    process.execPath,
+    ["--min-semi-space-size=64", "--max-semi-space-size=64", script],
+    { cwd },
+  );
   process.stderr.write(stderr);
 }
 

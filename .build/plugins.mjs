@@ -115,11 +115,11 @@ export const embeddedZstd = {
 
 /**
  * Keeps the code that loads at once in few chunks. Bundlers create a chunk for each combination of modules that share
- * code, and many small chunks compress badly and load slowly. So each module that code below `folder` loads on demand
+ * code, and many small chunks load slowly. So each module that code below `folder` loads on demand
  * also imports `entry`, which is already loaded.
  * @param except Starts of the paths, relative to `folder`, of code that also runs without `entry`.
  */
-export function fewChunks(folder, entry, except = []) {
+export function fewChunks(folder, entry, except) {
   const hasEntry = (file) => file.startsWith(folder) && !except.some((start) => file.startsWith(join(folder, start)));
   return {
     name: "few-chunks",
@@ -162,20 +162,10 @@ export const importedLibraries = {
 };
 
 /**
- * Links a CommonJS module: to the other chunks of its package directly, and to everything else through `outside.cjs`,
- * which also works in the bundle of an application.
- * @param entry Name of the module in the error for a missing peer dependency.
+ * Links a CommonJS module: to the other chunks of its package directly, and to everything else with the expression that
+ * `loading` returns.
  */
-export function commonJsLinks({ entry, peers }) {
-  const loading = (name) => {
-    const requiring = `() => require("${name}")`;
-    if (name === "ws") return `loadWs(${requiring})`;
-    if (name === "classic-level") return `loadInstalled("${name}", ${requiring})`;
-    if (!peers.some((peer) => `${name}/`.startsWith(`${peer}/`))) return `load(${requiring})`;
-    // vitest cannot be loaded with `require`, but a test can reach the copy that runs it.
-    const finding = name === "vitest" ? '() => globalThis.__vitest_index__ ?? require("vitest")' : requiring;
-    return `loadPeer("${entry}", "${name}", ${finding})`;
-  };
+export function commonJsLinks(loading) {
   return {
     name: "commonjs-links",
     setup(setup) {
@@ -185,7 +175,7 @@ export function commonJsLinks({ entry, peers }) {
         return namespace === "outside" ? { path, external: true } : { path, namespace: "outside" };
       });
       setup.onLoad({ filter: /.*/, namespace: "outside" }, ({ path }) => ({
-        contents: `module.exports = require("./outside.cjs").${loading(path)};`,
+        contents: `module.exports = ${loading(path)};`,
       }));
     },
   };

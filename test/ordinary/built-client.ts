@@ -32,7 +32,7 @@ export function builtClient(version: string): BuiltClient {
   const folder = join(CACHE, commitOf(release));
   if (!existsSync(folder)) build(release, folder);
   const load = createRequire(join(folder, "index.cjs"));
-  const chunks = readdirSync(folder).filter((name) => /^chunk-\w+\.cjs$/.test(name));
+  const chunks = readdirSync(folder).filter((name) => /^chunk-.+\.cjs$/.test(name));
   const withErrors = chunks.map((name) => load(`./${name}`)).find((chunk) => "NetworkError" in chunk);
   if (withErrors === undefined) throw new Error(`No chunk in ${folder} exports NetworkError`);
   return {

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { project } from "./kit.ts";
 
-/** 3 % above the size of 0.2.0. This limit may only go down. */
-const CLIENT_MB_MAX = 8.13;
+/** 3 % above the measured size. This limit may only go down. */
+const CLIENT_MB_MAX = 5.4;
 
 function bytesOf(folder: string): number {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());

@@ -36,7 +36,10 @@ export function lightClient(
   return client;
 }
 
-/** Returns the core of a light client, or `undefined` for any other value. */
+/**
+ * Returns the core of a light client, or `undefined` for any other value.
+ * @internal
+ */
 export function coreOf(client: unknown): ClientCore | undefined {
   // A proxy around a `PulsarClient` can return a function for every property.
   return Object.hasOwn(Object(client), CORE) ? Object(client)[CORE]() : undefined;
