@@ -1,4 +1,4 @@
-import { type CallObserver, type ClientRuntime, deferred, LogLimiter, observed } from "@pulsewire/runtime";
+import { BoundedMap, type CallObserver, type ClientRuntime, deferred, LogLimiter, observed } from "@pulsewire/runtime";
 import { type Authentication, type BoundAuthentication, bindAuthentication } from "../auth/authentication.ts";
 import { ConnectionPool, type PoolOptions } from "../connection/connection-pool.ts";
 import { type ConnectionStatus, StatusFeed } from "../connection/connection-status.ts";
@@ -51,6 +51,7 @@ interface Observed {
   observer: CallObserver | undefined;
 }
 
+const UNFINISHED_BATCHES_MAX = 10_000;
 const NOT_DRAINED: CloseResult = { drained: false };
 
 /**
@@ -146,7 +147,7 @@ export class ClientCore {
       memoryLimit,
       spareBuffers: runtime.createSpareBuffers?.(o.memoryLimitBytes),
       receiveMemory: new MemoryLimit(o.memoryLimitBytes),
-      unfinishedBatches: new Map(),
+      unfinishedBatches: new BoundedMap(UNFINISHED_BATCHES_MAX),
       chunkMemory: new MemoryLimit(o.memoryLimitBytes),
       operationTimeoutMs: o.operationTimeoutMs,
       maxPartitions: o.maxPartitions,

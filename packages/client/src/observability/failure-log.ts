@@ -1,7 +1,6 @@
-import type { LogLimiter, LogLine } from "@pulsewire/runtime";
+import { BoundedMap, type LogLimiter, type LogLine } from "@pulsewire/runtime";
 import type { ErrorReport } from "../kit/error-report.ts";
 import { keyText } from "../kit/redaction.ts";
-import { trimMap } from "../kit/trim-map.ts";
 import type { Message } from "../messages/message.ts";
 
 /** Number of failed messages whose errors are kept for the lines about their dead letters. */
@@ -29,7 +28,7 @@ export interface Subject {
 /** Logs the failed messages of one client. */
 export class FailureLog {
   readonly #limiter: LogLimiter;
-  readonly #latest = new Map<string, ErrorReport>();
+  readonly #latest = new BoundedMap<ErrorReport>(REMEMBERED_MAX);
 
   constructor(limiter: LogLimiter) {
     this.#limiter = limiter;
@@ -58,7 +57,6 @@ export class FailureLog {
 
   remember(subject: Subject, error: ErrorReport): void {
     this.#latest.set(idOf(subject), error);
-    trimMap(this.#latest, REMEMBERED_MAX);
   }
 
   /** Returns the error of a recent attempt. */

@@ -1,5 +1,6 @@
 import { type Attributes, context, type SpanContext, SpanKind, type Tracer, trace } from "@opentelemetry/api";
 import { withoutPartition } from "@pulsewire/protocol";
+import { BoundedMap } from "@pulsewire/runtime";
 import { TimeoutError } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import { MessageValues } from "../kit/message-values.ts";
@@ -48,7 +49,7 @@ export class ConsumerInstruments implements ConsumerTelemetry {
   /** A call can outlast its attempt, and must not change the next one. */
   readonly #called = new WeakMap<Message<unknown>, TracedAttempt>();
   /** The latest spans of failed messages. They continue the trace of a message that came without one. */
-  readonly #failed = new Map<string, SpanContext>();
+  readonly #failed = new BoundedMap<SpanContext>(OPEN_MAX);
 
   constructor(
     { topic, subscription, clock }: Parameters<Telemetry["consumer"]>[0],
@@ -214,7 +215,6 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     this.#failed.delete(key);
     if (ending === "acknowledged" || attempt.span === undefined) return;
     this.#failed.set(key, attempt.span.spanContext());
-    if (this.#failed.size > OPEN_MAX) this.#failed.delete(this.#failed.keys().next().value as string);
   }
 }
 

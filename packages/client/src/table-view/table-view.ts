@@ -1,9 +1,7 @@
 import { partitionIndexOf } from "@pulsewire/protocol";
-import type { Logger } from "@pulsewire/runtime";
-import { type Clock, isBytes, keepUnwrapped } from "@pulsewire/runtime";
+import { BoundedMap, type Clock, isBytes, keepUnwrapped, type Logger } from "@pulsewire/runtime";
 import type { ViewGap } from "../consuming/options/gap.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
-import { RecentMap } from "../consuming/partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
 import type { EndMarks } from "../consuming/partition/topic-end.ts";
 import {
@@ -65,7 +63,7 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
   #load: Load<T> | undefined;
   /** On a partitioned topic, the last messages of the keys that exist, and of those that were removed recently. */
   readonly #written: Load<T> = new Map();
-  #removed = new RecentMap<Write<T>>();
+  readonly #removed = new BoundedMap<Write<T>>();
   #ended: PulsarError | undefined;
   #reading: Promise<void> | undefined;
 
@@ -219,7 +217,7 @@ export class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[str
     if (load === undefined) return;
     this.#load = undefined;
     this.#written.clear();
-    this.#removed = new RecentMap();
+    this.#removed.clear();
     for (const [key, write] of load) this.#remember(key, write);
     const lost = [...this.#values.keys()].filter((key) => !load.has(key)).length;
     if (lost > 0)

@@ -1,5 +1,5 @@
+import { BoundedMap } from "@pulsewire/runtime";
 import type { ChunkPlace } from "../../messages/message-id.ts";
-import { RecentMap } from "../partition/acknowledging/recent-map.ts";
 import { type AckPlace, compareEntries, placeKey } from "../partition/entries/places.ts";
 import type { Loan } from "./loan.ts";
 
@@ -14,7 +14,7 @@ type Failed = ChunkPlace & Pick<Loan, "failures" | "failure" | "redeliveries">;
 export class DeliveryHistory {
   #ledgerId = -1;
   #entryId = -1;
-  #acknowledged: RecentMap<true> | undefined;
+  #acknowledged: BoundedMap<true> | undefined;
   readonly #failed = new Map<string, Failed>();
 
   get failedCount(): number {
@@ -31,7 +31,7 @@ export class DeliveryHistory {
 
   /** Records an acknowledgement that a redelivery can cross on its way to the broker. */
   onAcknowledged(place: AckPlace): void {
-    this.#acknowledged ??= new RecentMap(ACKNOWLEDGED_MAX);
+    this.#acknowledged ??= new BoundedMap(ACKNOWLEDGED_MAX);
     this.#acknowledged.set(placeKey(place), true);
   }
 

@@ -1,9 +1,7 @@
-import { withoutIds } from "@pulsewire/runtime";
+import { BoundedMap, withoutIds } from "@pulsewire/runtime";
 import { textOf } from "../../errors/errors.ts";
 import { findInCauses, isConnectionFailure, suggestsOutage, wordsOf } from "../../errors/outage.ts";
-import { trimMap } from "../../kit/trim-map.ts";
 import { orderKeyOf } from "../../messages/message.ts";
-import { RecentMap } from "../partition/acknowledging/recent-map.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { originOf } from "../subscription/letters/letter.ts";
 import type { GatedCall } from "./outage-report.ts";
@@ -33,9 +31,9 @@ interface Workload {
 export class OutageGuess {
   readonly #concurrency: number;
   /** For the first and the latest failure of each message, the serial number above which a success is a later one. */
-  #failed = new RecentMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
+  readonly #failed = new BoundedMap<{ readonly first: number; readonly latest: number }>(REMEMBERED_MAX);
   /** The last messages that have failed since the latest success, without the bad ones. */
-  readonly #failing = new Map<string, { readonly key: string; readonly cause: string }>();
+  readonly #failing = new BoundedMap<{ readonly key: string; readonly cause: string }>(OUTAGE_MESSAGES);
   /** The causes of the latest failures. */
   readonly #causes: string[] = [];
   /** The serial numbers of the latest calls in which a message has failed for the first time. */
@@ -54,7 +52,7 @@ export class OutageGuess {
     // The outage was real, so its failures prove nothing against their messages if it returns.
     if (this.#suspectedAt > 0 && call.isRetry) {
       this.#suspectedAt = 0;
-      this.#failed = new RecentMap(REMEMBERED_MAX);
+      this.#failed.clear();
     }
     if (call.serial > this.#succeeded) this.#succeeded = call.serial;
     if (this.#failing.size > 0) this.#failing.clear();
@@ -80,7 +78,6 @@ export class OutageGuess {
     const cause = causeOf(error);
     if (this.#causes.push(cause) > OUTAGE_MESSAGES) this.#causes.shift();
     if (!isBad) failing.set(id, { key: orderKeyOf(message) ?? id, cause });
-    trimMap(failing, OUTAGE_MESSAGES);
     // The dead letters of a past outage never fail again, and must not keep up the suspicion for one bad message.
     const past = [...failing].filter(([, other]) => !this.#causes.includes(other.cause));
     if (isSuspected && past.length >= failing.size / 2) {

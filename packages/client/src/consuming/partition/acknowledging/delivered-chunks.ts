@@ -1,6 +1,6 @@
+import { BoundedMap } from "@pulsewire/runtime";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import type { AckPlace } from "../entries/places.ts";
-import { RecentMap } from "./recent-map.ts";
 
 /** Maximum number of early acknowledgements to remember. */
 const ACKNOWLEDGED_MAX = 1000;
@@ -10,12 +10,12 @@ const ACKNOWLEDGED_MAX = 1000;
  * only the first and last chunk.
  */
 export class DeliveredChunks {
-  #chunks = new RecentMap<readonly ChunkPlace[] | undefined>();
+  readonly #chunks = new BoundedMap<readonly ChunkPlace[] | undefined>();
   /** Messages that were acknowledged before they were delivered. */
   readonly #acknowledged = new Map<string, AckPlace>();
 
   clear(): void {
-    this.#chunks = new RecentMap();
+    this.#chunks.clear();
     this.#acknowledged.clear();
   }
 

@@ -1,8 +1,8 @@
+import { BoundedMap } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../../errors/errors.ts";
 import type { AckPlace } from "../entries/places.ts";
 import type { EntryContext } from "../entries/received-message.ts";
 import { DeliveredChunks } from "./delivered-chunks.ts";
-import { RecentMap } from "./recent-map.ts";
 
 /**
  * Remembers details of delivered messages that an id may lack. For example, an application can create the id of a
@@ -11,8 +11,8 @@ import { RecentMap } from "./recent-map.ts";
 export class DeliveredEntries {
   /** The delivered chunked messages. */
   readonly chunks: DeliveredChunks = new DeliveredChunks();
-  #batchSizes = new RecentMap<number>();
-  #ledgers = new RecentMap<true>();
+  readonly #batchSizes = new BoundedMap<number>();
+  readonly #ledgers = new BoundedMap<true>();
   #ledgerId = -1;
 
   /** Records a delivered entry. */
@@ -26,8 +26,8 @@ export class DeliveredEntries {
   /** Forgets all entries, because the topic was migrated to another cluster with other ids. */
   clear(): void {
     this.chunks.clear();
-    this.#batchSizes = new RecentMap();
-    this.#ledgers = new RecentMap();
+    this.#batchSizes.clear();
+    this.#ledgers.clear();
     this.#ledgerId = -1;
   }
 

@@ -4,7 +4,6 @@ import { canAskWithoutCreating, isPulsar2, storesBatchIndexes } from "../../../c
 import type { Connection } from "../../../connection/connection.ts";
 import type { BatchProgress } from "../../../context/client-context.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
-import { trimMap } from "../../../kit/trim-map.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { isShared } from "../../options/subscription-type.ts";
 import { AckSet } from "../entries/ack-set.ts";
@@ -12,9 +11,6 @@ import type { ReceivedEntry } from "../entries/entry-reader.ts";
 import { entryKey } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 import type { PartitionScope } from "../wire/partition-scope.ts";
-
-/** Maximum number of unfinished batches that a client remembers. */
-const BATCHES_MAX = 10_000;
 
 /**
  * Finds out whether the messages that a broker has left out of a batch are finished.
@@ -100,7 +96,6 @@ export class SplitBatches {
     const key = this.#keyOf(place);
     const progress = unfinishedBatches.get(key) ?? new AckSet(place.ledgerId, place.entryId, batchSize);
     unfinishedBatches.set(key, progress);
-    trimMap(unfinishedBatches, BATCHES_MAX);
     return progress;
   }
 

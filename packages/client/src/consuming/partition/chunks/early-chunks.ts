@@ -1,4 +1,4 @@
-import { trimMap } from "../../../kit/trim-map.ts";
+import { BoundedMap } from "@pulsewire/runtime";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 
 /** Maximum number of messages to remember. */
@@ -10,12 +10,11 @@ const MESSAGES_MAX = 1000;
  * previous consumer still has the other chunks.
  */
 export class EarlyChunks {
-  readonly #byMessage = new Map<string, Map<number, ChunkPlace>>();
+  readonly #byMessage = new BoundedMap<Map<number, ChunkPlace>>(MESSAGES_MAX);
 
   add(uuid: string, chunkId: number, place: ChunkPlace): void {
     const chunks = this.#byMessage.get(uuid) ?? new Map<number, ChunkPlace>();
     this.#byMessage.set(uuid, chunks.set(chunkId, place));
-    trimMap(this.#byMessage, MESSAGES_MAX);
   }
 
   /**

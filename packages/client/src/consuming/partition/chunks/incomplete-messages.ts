@@ -1,5 +1,5 @@
+import { BoundedMap } from "@pulsewire/runtime";
 import type { MemoryLimit } from "../../../context/memory-limit.ts";
-import { trimMap } from "../../../kit/trim-map.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 
 /** A chunked message with missing chunks. */
@@ -36,7 +36,7 @@ const REMEMBERED_MAX = 1000;
 export class IncompleteMessages {
   readonly #memory: MemoryLimit;
   readonly #messages = new Map<string, IncompleteMessage>();
-  readonly #dropped = new Map<string, Dropped>();
+  readonly #dropped = new BoundedMap<Dropped>(REMEMBERED_MAX);
 
   constructor(memory: MemoryLimit) {
     this.#memory = memory;
@@ -133,6 +133,5 @@ export class IncompleteMessages {
   #remember(uuid: string, dropped: Dropped): void {
     this.#dropped.delete(uuid);
     this.#dropped.set(uuid, dropped);
-    trimMap(this.#dropped, REMEMBERED_MAX);
   }
 }

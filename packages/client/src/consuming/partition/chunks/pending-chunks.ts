@@ -1,5 +1,4 @@
-import { Backoff, type Timer } from "@pulsewire/runtime";
-import { trimMap } from "../../../kit/trim-map.ts";
+import { Backoff, BoundedMap, type Timer } from "@pulsewire/runtime";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { OpenChunks } from "../acknowledging/open-chunks.ts";
@@ -32,7 +31,7 @@ export class PendingChunks {
   readonly #onUnfinished: (uuid: string) => void;
   readonly #backoff: Backoff;
   /** By the uuid of the message. */
-  readonly #received = new Map<string, ChunkPlace[]>();
+  readonly #received = new BoundedMap<ChunkPlace[]>(MESSAGES_MAX);
   #lastMs = 0;
   #timer: Timer | undefined;
   #checking: Promise<void> | undefined;
@@ -49,7 +48,6 @@ export class PendingChunks {
     const places = this.#received.get(uuid) ?? [];
     this.#received.set(uuid, places);
     if (!isAmong(place, places)) places.push(place);
-    trimMap(this.#received, MESSAGES_MAX);
     this.#lastMs = this.#scope.context.runtime.clock.monotonicMs();
     this.#checkLater();
   }

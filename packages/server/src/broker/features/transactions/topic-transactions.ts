@@ -1,5 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/runtime";
+import { BoundedMap, type Clock } from "@pulsewire/runtime";
 import type { Entry, Position } from "../../../managed-ledger/position.ts";
 import { BrokerError } from "../../broker-error.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
@@ -260,9 +260,8 @@ export class TopicTransactions implements TopicFeature, TransactionHooks {
 
   #rememberEnded(key: string, action: TransactionAction | undefined): void {
     this.#added?.delete(key);
-    this.#ended ??= new Map();
+    this.#ended ??= new BoundedMap(ENDED_MAX);
     this.#ended.set(key, action);
-    if (this.#ended.size > ENDED_MAX) this.#ended.delete(this.#ended.keys().next().value as string);
   }
 
   #stop(): void {
