@@ -1,6 +1,6 @@
 // Generated from PulsarApi.proto by scripts/generate.mjs. Do not edit.
 import type { Reader, Writer } from "protobufjs/minimal.js";
-import { type Bits64, type Decoded, EMPTY_BYTES, endOf, expectWireType, type Int64, type Mutable, missingField, NONE, overrun, readBits64, readExact64, readInt64, unknownCommand, writeExact64, writeInt64 } from "../src/protobuf-runtime.ts";
+import { appended, type Bits64, type Decoded, EMPTY_BYTES, endOf, expectWireType, type Int64, type Mutable, missingField, NONE, overrun, readBits64, readExact64, readInt64, unknownCommand, writeExact64, writeInt64 } from "../src/protobuf-runtime.ts";
 
 /** `CompressionType` of PulsarApi.proto. */
 export const CompressionType = {
@@ -163,7 +163,7 @@ export function encodeSchema(m: Schema, w: Writer): Writer {
 }
 
 export function decodeSchema(r: Reader, length?: number): Decoded<Schema> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<Schema>> = {
     name: "",
     schemaData: EMPTY_BYTES,
@@ -191,14 +191,13 @@ export function decodeSchema(r: Reader, length?: number): Decoded<Schema> {
         break;
       case 5:
         expectWireType(tag, 2);
-        if (m.properties === NONE) m.properties = [];
-        (m.properties as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.properties = appended(m.properties, decodeKeyValue(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 7) throw missingField("Schema", ["name","schemaData","type"], seen);
+  if (seen !== 7) throw missingField("Schema", m, 7 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -233,7 +232,7 @@ export function encodeMessageIdData(m: MessageIdData, w: Writer): Writer {
 }
 
 export function decodeMessageIdData(r: Reader, length?: number): Decoded<MessageIdData> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<MessageIdData>> = {
     ledgerId: 0,
     entryId: 0,
@@ -269,13 +268,11 @@ export function decodeMessageIdData(r: Reader, length?: number): Decoded<Message
         if ((tag & 7) === 2) {
           const packedEnd = endOf(r, r.uint32());
           while (r.pos < packedEnd) {
-            if (m.ackSet === NONE) m.ackSet = [];
-            (m.ackSet as Bits64[]).push(readBits64(r));
+            m.ackSet = appended(m.ackSet, readBits64(r));
           }
         } else {
           expectWireType(tag, 0);
-          if (m.ackSet === NONE) m.ackSet = [];
-          (m.ackSet as Bits64[]).push(readBits64(r));
+          m.ackSet = appended(m.ackSet, readBits64(r));
         }
         break;
       case 6:
@@ -290,7 +287,7 @@ export function decodeMessageIdData(r: Reader, length?: number): Decoded<Message
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("MessageIdData", ["ledgerId","entryId"], seen);
+  if (seen !== 3) throw missingField("MessageIdData", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -310,7 +307,7 @@ export function encodeKeyValue(m: KeyValue, w: Writer): Writer {
 }
 
 export function decodeKeyValue(r: Reader, length?: number): KeyValue {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<KeyValue> = {
     key: "",
     value: "",
@@ -333,7 +330,7 @@ export function decodeKeyValue(r: Reader, length?: number): KeyValue {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("KeyValue", ["key","value"], seen);
+  if (seen !== 3) throw missingField("KeyValue", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -353,7 +350,7 @@ export function encodeKeyLongValue(m: KeyLongValue, w: Writer): Writer {
 }
 
 export function decodeKeyLongValue(r: Reader, length?: number): KeyLongValue {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<KeyLongValue> = {
     key: "",
     value: 0,
@@ -376,7 +373,7 @@ export function decodeKeyLongValue(r: Reader, length?: number): KeyLongValue {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("KeyLongValue", ["key","value"], seen);
+  if (seen !== 3) throw missingField("KeyLongValue", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -396,7 +393,7 @@ export function encodeIntRange(m: IntRange, w: Writer): Writer {
 }
 
 export function decodeIntRange(r: Reader, length?: number): IntRange {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<IntRange> = {
     start: 0,
     end: 0,
@@ -419,7 +416,7 @@ export function decodeIntRange(r: Reader, length?: number): IntRange {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("IntRange", ["start","end"], seen);
+  if (seen !== 3) throw missingField("IntRange", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -442,7 +439,7 @@ export function encodeEncryptionKeys(m: EncryptionKeys, w: Writer): Writer {
 }
 
 export function decodeEncryptionKeys(r: Reader, length?: number): Decoded<EncryptionKeys> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<EncryptionKeys>> = {
     key: "",
     value: EMPTY_BYTES,
@@ -464,14 +461,13 @@ export function decodeEncryptionKeys(r: Reader, length?: number): Decoded<Encryp
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.metadata === NONE) m.metadata = [];
-        (m.metadata as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.metadata = appended(m.metadata, decodeKeyValue(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("EncryptionKeys", ["key","value"], seen);
+  if (seen !== 3) throw missingField("EncryptionKeys", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -581,7 +577,7 @@ export function encodeMessageMetadata(m: MessageMetadata, w: Writer): Writer {
 }
 
 export function decodeMessageMetadata(r: Reader, length?: number): Decoded<MessageMetadata> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<MessageMetadata>> = {
     producerName: "",
     sequenceId: 0,
@@ -637,8 +633,7 @@ export function decodeMessageMetadata(r: Reader, length?: number): Decoded<Messa
         break;
       case 4:
         expectWireType(tag, 2);
-        if (m.properties === NONE) m.properties = [];
-        (m.properties as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.properties = appended(m.properties, decodeKeyValue(r, r.uint32()));
         break;
       case 5:
         expectWireType(tag, 2);
@@ -650,8 +645,7 @@ export function decodeMessageMetadata(r: Reader, length?: number): Decoded<Messa
         break;
       case 7:
         expectWireType(tag, 2);
-        if (m.replicateTo === NONE) m.replicateTo = [];
-        (m.replicateTo as string[]).push(r.string());
+        m.replicateTo = appended(m.replicateTo, r.string());
         break;
       case 8:
         expectWireType(tag, 0);
@@ -671,8 +665,7 @@ export function decodeMessageMetadata(r: Reader, length?: number): Decoded<Messa
         break;
       case 13:
         expectWireType(tag, 2);
-        if (m.encryptionKeys === NONE) m.encryptionKeys = [];
-        (m.encryptionKeys as EncryptionKeys[]).push(decodeEncryptionKeys(r, r.uint32()));
+        m.encryptionKeys = appended(m.encryptionKeys, decodeEncryptionKeys(r, r.uint32()));
         break;
       case 14:
         expectWireType(tag, 2);
@@ -742,13 +735,11 @@ export function decodeMessageMetadata(r: Reader, length?: number): Decoded<Messa
         if ((tag & 7) === 2) {
           const packedEnd = endOf(r, r.uint32());
           while (r.pos < packedEnd) {
-            if (m.compactedBatchIndexes === NONE) m.compactedBatchIndexes = [];
-            (m.compactedBatchIndexes as number[]).push(r.int32());
+            m.compactedBatchIndexes = appended(m.compactedBatchIndexes, r.int32());
           }
         } else {
           expectWireType(tag, 0);
-          if (m.compactedBatchIndexes === NONE) m.compactedBatchIndexes = [];
-          (m.compactedBatchIndexes as number[]).push(r.int32());
+          m.compactedBatchIndexes = appended(m.compactedBatchIndexes, r.int32());
         }
         break;
       case 32:
@@ -767,7 +758,7 @@ export function decodeMessageMetadata(r: Reader, length?: number): Decoded<Messa
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 7) throw missingField("MessageMetadata", ["producerName","sequenceId","publishTime"], seen);
+  if (seen !== 7) throw missingField("MessageMetadata", m, 7 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -811,7 +802,7 @@ export function encodeSingleMessageMetadata(m: SingleMessageMetadata, w: Writer)
 }
 
 export function decodeSingleMessageMetadata(r: Reader, length?: number): Decoded<SingleMessageMetadata> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<SingleMessageMetadata>> = {
     properties: NONE as readonly KeyValue[],
     partitionKey: undefined,
@@ -830,8 +821,7 @@ export function decodeSingleMessageMetadata(r: Reader, length?: number): Decoded
     switch (tag >>> 3) {
       case 1:
         expectWireType(tag, 2);
-        if (m.properties === NONE) m.properties = [];
-        (m.properties as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.properties = appended(m.properties, decodeKeyValue(r, r.uint32()));
         break;
       case 2:
         expectWireType(tag, 2);
@@ -840,7 +830,7 @@ export function decodeSingleMessageMetadata(r: Reader, length?: number): Decoded
       case 3:
         expectWireType(tag, 0);
         m.payloadSize = r.int32();
-        seen |= 1;
+        seen |= 4;
         break;
       case 4:
         expectWireType(tag, 0);
@@ -874,7 +864,7 @@ export function decodeSingleMessageMetadata(r: Reader, length?: number): Decoded
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("SingleMessageMetadata", ["payloadSize"], seen);
+  if (seen !== 4) throw missingField("SingleMessageMetadata", m, 4 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -894,7 +884,7 @@ export function encodeBrokerEntryMetadata(m: BrokerEntryMetadata, w: Writer): Wr
 }
 
 export function decodeBrokerEntryMetadata(r: Reader, length?: number): BrokerEntryMetadata {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<BrokerEntryMetadata> = {
     brokerTimestamp: undefined,
     index: undefined,
@@ -954,7 +944,7 @@ export function encodeFeatureFlags(m: FeatureFlags, w: Writer): Writer {
 }
 
 export function decodeFeatureFlags(r: Reader, length?: number): FeatureFlags {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<FeatureFlags> = {
     supportsAuthRefresh: undefined,
     supportsBrokerEntryMetadata: undefined,
@@ -1028,7 +1018,7 @@ export function encodeAuthData(m: AuthData, w: Writer): Writer {
 }
 
 export function decodeAuthData(r: Reader, length?: number): AuthData {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<AuthData> = {
     authMethodName: undefined,
     authData: undefined,
@@ -1094,7 +1084,7 @@ export function encodeCommandConnect(m: CommandConnect, w: Writer): Writer {
 }
 
 export function decodeCommandConnect(r: Reader, length?: number): CommandConnect {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandConnect> = {
     clientVersion: "",
     authMethod: undefined,
@@ -1161,7 +1151,7 @@ export function decodeCommandConnect(r: Reader, length?: number): CommandConnect
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandConnect", ["clientVersion"], seen);
+  if (seen !== 1) throw missingField("CommandConnect", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1187,7 +1177,7 @@ export function encodeCommandConnected(m: CommandConnected, w: Writer): Writer {
 }
 
 export function decodeCommandConnected(r: Reader, length?: number): CommandConnected {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandConnected> = {
     serverVersion: "",
     protocolVersion: undefined,
@@ -1219,7 +1209,7 @@ export function decodeCommandConnected(r: Reader, length?: number): CommandConne
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandConnected", ["serverVersion"], seen);
+  if (seen !== 1) throw missingField("CommandConnected", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1242,7 +1232,7 @@ export function encodeCommandAuthChallenge(m: CommandAuthChallenge, w: Writer): 
 }
 
 export function decodeCommandAuthChallenge(r: Reader, length?: number): CommandAuthChallenge {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandAuthChallenge> = {
     serverVersion: undefined,
     challenge: undefined,
@@ -1289,7 +1279,7 @@ export function encodeCommandAuthResponse(m: CommandAuthResponse, w: Writer): Wr
 }
 
 export function decodeCommandAuthResponse(r: Reader, length?: number): CommandAuthResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandAuthResponse> = {
     clientVersion: undefined,
     response: undefined,
@@ -1327,7 +1317,7 @@ export function encodeCommandPing(_m: CommandPing, w: Writer): Writer {
 }
 
 export function decodeCommandPing(r: Reader, length?: number): CommandPing {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   while (r.pos < end) r.skipType(r.uint32() & 7);
   return {};
 }
@@ -1341,7 +1331,7 @@ export function encodeCommandPong(_m: CommandPong, w: Writer): Writer {
 }
 
 export function decodeCommandPong(r: Reader, length?: number): CommandPong {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   while (r.pos < end) r.skipType(r.uint32() & 7);
   return {};
 }
@@ -1373,7 +1363,7 @@ export function encodeCommandPartitionedTopicMetadata(m: CommandPartitionedTopic
 }
 
 export function decodeCommandPartitionedTopicMetadata(r: Reader, length?: number): CommandPartitionedTopicMetadata {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandPartitionedTopicMetadata> = {
     topic: "",
     requestId: 0,
@@ -1416,7 +1406,7 @@ export function decodeCommandPartitionedTopicMetadata(r: Reader, length?: number
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandPartitionedTopicMetadata", ["topic","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandPartitionedTopicMetadata", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1452,7 +1442,7 @@ export function encodeCommandPartitionedTopicMetadataResponse(m: CommandPartitio
 }
 
 export function decodeCommandPartitionedTopicMetadataResponse(r: Reader, length?: number): CommandPartitionedTopicMetadataResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandPartitionedTopicMetadataResponse> = {
     partitions: undefined,
     requestId: 0,
@@ -1471,7 +1461,7 @@ export function decodeCommandPartitionedTopicMetadataResponse(r: Reader, length?
       case 2:
         expectWireType(tag, 0);
         m.requestId = readExact64(r);
-        seen |= 1;
+        seen |= 2;
         break;
       case 3:
         expectWireType(tag, 0);
@@ -1489,7 +1479,7 @@ export function decodeCommandPartitionedTopicMetadataResponse(r: Reader, length?
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandPartitionedTopicMetadataResponse", ["requestId"], seen);
+  if (seen !== 2) throw missingField("CommandPartitionedTopicMetadataResponse", m, 2 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1527,7 +1517,7 @@ export function encodeCommandLookupTopic(m: CommandLookupTopic, w: Writer): Writ
 }
 
 export function decodeCommandLookupTopic(r: Reader, length?: number): Decoded<CommandLookupTopic> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandLookupTopic>> = {
     topic: "",
     requestId: 0,
@@ -1574,14 +1564,13 @@ export function decodeCommandLookupTopic(r: Reader, length?: number): Decoded<Co
         break;
       case 8:
         expectWireType(tag, 2);
-        if (m.properties === NONE) m.properties = [];
-        (m.properties as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.properties = appended(m.properties, decodeKeyValue(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandLookupTopic", ["topic","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandLookupTopic", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1627,7 +1616,7 @@ export function encodeCommandLookupTopicResponse(m: CommandLookupTopicResponse, 
 }
 
 export function decodeCommandLookupTopicResponse(r: Reader, length?: number): CommandLookupTopicResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandLookupTopicResponse> = {
     brokerServiceUrl: undefined,
     brokerServiceUrlTls: undefined,
@@ -1657,7 +1646,7 @@ export function decodeCommandLookupTopicResponse(r: Reader, length?: number): Co
       case 4:
         expectWireType(tag, 0);
         m.requestId = readExact64(r);
-        seen |= 1;
+        seen |= 8;
         break;
       case 5:
         expectWireType(tag, 0);
@@ -1679,7 +1668,7 @@ export function decodeCommandLookupTopicResponse(r: Reader, length?: number): Co
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandLookupTopicResponse", ["requestId"], seen);
+  if (seen !== 8) throw missingField("CommandLookupTopicResponse", m, 8 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1719,7 +1708,7 @@ export function encodeCommandGetTopicsOfNamespace(m: CommandGetTopicsOfNamespace
 }
 
 export function decodeCommandGetTopicsOfNamespace(r: Reader, length?: number): Decoded<CommandGetTopicsOfNamespace> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandGetTopicsOfNamespace>> = {
     requestId: 0,
     namespace: "",
@@ -1756,14 +1745,13 @@ export function decodeCommandGetTopicsOfNamespace(r: Reader, length?: number): D
         break;
       case 6:
         expectWireType(tag, 2);
-        if (m.properties === NONE) m.properties = [];
-        (m.properties as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.properties = appended(m.properties, decodeKeyValue(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandGetTopicsOfNamespace", ["requestId","namespace"], seen);
+  if (seen !== 3) throw missingField("CommandGetTopicsOfNamespace", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1792,7 +1780,7 @@ export function encodeCommandGetTopicsOfNamespaceResponse(m: CommandGetTopicsOfN
 }
 
 export function decodeCommandGetTopicsOfNamespaceResponse(r: Reader, length?: number): Decoded<CommandGetTopicsOfNamespaceResponse> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandGetTopicsOfNamespaceResponse>> = {
     requestId: 0,
     topics: NONE as readonly string[],
@@ -1811,8 +1799,7 @@ export function decodeCommandGetTopicsOfNamespaceResponse(r: Reader, length?: nu
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.topics === NONE) m.topics = [];
-        (m.topics as string[]).push(r.string());
+        m.topics = appended(m.topics, r.string());
         break;
       case 3:
         expectWireType(tag, 0);
@@ -1830,7 +1817,7 @@ export function decodeCommandGetTopicsOfNamespaceResponse(r: Reader, length?: nu
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandGetTopicsOfNamespaceResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandGetTopicsOfNamespaceResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1859,7 +1846,7 @@ export function encodeCommandWatchTopicList(m: CommandWatchTopicList, w: Writer)
 }
 
 export function decodeCommandWatchTopicList(r: Reader, length?: number): CommandWatchTopicList {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandWatchTopicList> = {
     requestId: 0,
     watcherId: 0,
@@ -1899,7 +1886,7 @@ export function decodeCommandWatchTopicList(r: Reader, length?: number): Command
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 15) throw missingField("CommandWatchTopicList", ["requestId","watcherId","namespace","topicsPattern"], seen);
+  if (seen !== 15) throw missingField("CommandWatchTopicList", m, 15 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1925,7 +1912,7 @@ export function encodeCommandWatchTopicListSuccess(m: CommandWatchTopicListSucce
 }
 
 export function decodeCommandWatchTopicListSuccess(r: Reader, length?: number): Decoded<CommandWatchTopicListSuccess> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandWatchTopicListSuccess>> = {
     requestId: 0,
     watcherId: 0,
@@ -1948,19 +1935,18 @@ export function decodeCommandWatchTopicListSuccess(r: Reader, length?: number): 
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.topic === NONE) m.topic = [];
-        (m.topic as string[]).push(r.string());
+        m.topic = appended(m.topic, r.string());
         break;
       case 4:
         expectWireType(tag, 2);
         m.topicsHash = r.string();
-        seen |= 4;
+        seen |= 8;
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 7) throw missingField("CommandWatchTopicListSuccess", ["requestId","watcherId","topicsHash"], seen);
+  if (seen !== 11) throw missingField("CommandWatchTopicListSuccess", m, 11 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1986,7 +1972,7 @@ export function encodeCommandWatchTopicUpdate(m: CommandWatchTopicUpdate, w: Wri
 }
 
 export function decodeCommandWatchTopicUpdate(r: Reader, length?: number): Decoded<CommandWatchTopicUpdate> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandWatchTopicUpdate>> = {
     watcherId: 0,
     newTopics: NONE as readonly string[],
@@ -2004,24 +1990,22 @@ export function decodeCommandWatchTopicUpdate(r: Reader, length?: number): Decod
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.newTopics === NONE) m.newTopics = [];
-        (m.newTopics as string[]).push(r.string());
+        m.newTopics = appended(m.newTopics, r.string());
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.deletedTopics === NONE) m.deletedTopics = [];
-        (m.deletedTopics as string[]).push(r.string());
+        m.deletedTopics = appended(m.deletedTopics, r.string());
         break;
       case 4:
         expectWireType(tag, 2);
         m.topicsHash = r.string();
-        seen |= 2;
+        seen |= 8;
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandWatchTopicUpdate", ["watcherId","topicsHash"], seen);
+  if (seen !== 9) throw missingField("CommandWatchTopicUpdate", m, 9 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2041,7 +2025,7 @@ export function encodeCommandWatchTopicListClose(m: CommandWatchTopicListClose, 
 }
 
 export function decodeCommandWatchTopicListClose(r: Reader, length?: number): CommandWatchTopicListClose {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandWatchTopicListClose> = {
     requestId: 0,
     watcherId: 0,
@@ -2064,7 +2048,7 @@ export function decodeCommandWatchTopicListClose(r: Reader, length?: number): Co
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandWatchTopicListClose", ["requestId","watcherId"], seen);
+  if (seen !== 3) throw missingField("CommandWatchTopicListClose", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2097,7 +2081,7 @@ export function encodeCommandTopicMigrated(m: CommandTopicMigrated, w: Writer): 
 }
 
 export function decodeCommandTopicMigrated(r: Reader, length?: number): CommandTopicMigrated {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandTopicMigrated> = {
     resourceId: 0,
     resourceType: 0 as CommandTopicMigratedResourceType,
@@ -2130,7 +2114,7 @@ export function decodeCommandTopicMigrated(r: Reader, length?: number): CommandT
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandTopicMigrated", ["resourceId","resourceType"], seen);
+  if (seen !== 3) throw missingField("CommandTopicMigrated", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2183,7 +2167,7 @@ export function encodeCommandProducer(m: CommandProducer, w: Writer): Writer {
 }
 
 export function decodeCommandProducer(r: Reader, length?: number): Decoded<CommandProducer> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandProducer>> = {
     topic: "",
     producerId: 0,
@@ -2228,8 +2212,7 @@ export function decodeCommandProducer(r: Reader, length?: number): Decoded<Comma
         break;
       case 6:
         expectWireType(tag, 2);
-        if (m.metadata === NONE) m.metadata = [];
-        (m.metadata as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.metadata = appended(m.metadata, decodeKeyValue(r, r.uint32()));
         break;
       case 7:
         expectWireType(tag, 2);
@@ -2263,7 +2246,7 @@ export function decodeCommandProducer(r: Reader, length?: number): Decoded<Comma
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 7) throw missingField("CommandProducer", ["topic","producerId","requestId"], seen);
+  if (seen !== 7) throw missingField("CommandProducer", m, 7 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2295,7 +2278,7 @@ export function encodeCommandProducerSuccess(m: CommandProducerSuccess, w: Write
 }
 
 export function decodeCommandProducerSuccess(r: Reader, length?: number): CommandProducerSuccess {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandProducerSuccess> = {
     requestId: 0,
     producerName: "",
@@ -2338,7 +2321,7 @@ export function decodeCommandProducerSuccess(r: Reader, length?: number): Comman
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandProducerSuccess", ["requestId","producerName"], seen);
+  if (seen !== 3) throw missingField("CommandProducerSuccess", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2379,7 +2362,7 @@ export function encodeCommandSend(m: CommandSend, w: Writer): Writer {
 }
 
 export function decodeCommandSend(r: Reader, length?: number): CommandSend {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandSend> = {
     producerId: 0,
     sequenceId: 0,
@@ -2437,7 +2420,7 @@ export function decodeCommandSend(r: Reader, length?: number): CommandSend {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandSend", ["producerId","sequenceId"], seen);
+  if (seen !== 3) throw missingField("CommandSend", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2463,7 +2446,7 @@ export function encodeCommandSendReceipt(m: CommandSendReceipt, w: Writer): Writ
 }
 
 export function decodeCommandSendReceipt(r: Reader, length?: number): CommandSendReceipt {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandSendReceipt> = {
     producerId: 0,
     sequenceId: 0,
@@ -2496,7 +2479,7 @@ export function decodeCommandSendReceipt(r: Reader, length?: number): CommandSen
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandSendReceipt", ["producerId","sequenceId"], seen);
+  if (seen !== 3) throw missingField("CommandSendReceipt", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2522,7 +2505,7 @@ export function encodeCommandSendError(m: CommandSendError, w: Writer): Writer {
 }
 
 export function decodeCommandSendError(r: Reader, length?: number): CommandSendError {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandSendError> = {
     producerId: 0,
     sequenceId: 0,
@@ -2557,7 +2540,7 @@ export function decodeCommandSendError(r: Reader, length?: number): CommandSendE
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 15) throw missingField("CommandSendError", ["producerId","sequenceId","error","message"], seen);
+  if (seen !== 15) throw missingField("CommandSendError", m, 15 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2583,7 +2566,7 @@ export function encodeCommandCloseProducer(m: CommandCloseProducer, w: Writer): 
 }
 
 export function decodeCommandCloseProducer(r: Reader, length?: number): CommandCloseProducer {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandCloseProducer> = {
     producerId: 0,
     requestId: 0,
@@ -2616,7 +2599,7 @@ export function decodeCommandCloseProducer(r: Reader, length?: number): CommandC
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandCloseProducer", ["producerId","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandCloseProducer", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2642,7 +2625,7 @@ export function encodeKeySharedMeta(m: KeySharedMeta, w: Writer): Writer {
 }
 
 export function decodeKeySharedMeta(r: Reader, length?: number): Decoded<KeySharedMeta> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<KeySharedMeta>> = {
     keySharedMode: 0 as KeySharedMode,
     hashRanges: NONE as readonly IntRange[],
@@ -2660,8 +2643,7 @@ export function decodeKeySharedMeta(r: Reader, length?: number): Decoded<KeyShar
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.hashRanges === NONE) m.hashRanges = [];
-        (m.hashRanges as IntRange[]).push(decodeIntRange(r, r.uint32()));
+        m.hashRanges = appended(m.hashRanges, decodeIntRange(r, r.uint32()));
         break;
       case 4:
         expectWireType(tag, 0);
@@ -2675,7 +2657,7 @@ export function decodeKeySharedMeta(r: Reader, length?: number): Decoded<KeyShar
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("KeySharedMeta", ["keySharedMode"], seen);
+  if (seen !== 1) throw missingField("KeySharedMeta", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2762,7 +2744,7 @@ export function encodeCommandSubscribe(m: CommandSubscribe, w: Writer): Writer {
 }
 
 export function decodeCommandSubscribe(r: Reader, length?: number): Decoded<CommandSubscribe> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandSubscribe>> = {
     topic: "",
     subscription: "",
@@ -2831,8 +2813,7 @@ export function decodeCommandSubscribe(r: Reader, length?: number): Decoded<Comm
         break;
       case 10:
         expectWireType(tag, 2);
-        if (m.metadata === NONE) m.metadata = [];
-        (m.metadata as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.metadata = appended(m.metadata, decodeKeyValue(r, r.uint32()));
         break;
       case 11:
         expectWireType(tag, 0);
@@ -2864,8 +2845,7 @@ export function decodeCommandSubscribe(r: Reader, length?: number): Decoded<Comm
         break;
       case 18:
         expectWireType(tag, 2);
-        if (m.subscriptionProperties === NONE) m.subscriptionProperties = [];
-        (m.subscriptionProperties as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.subscriptionProperties = appended(m.subscriptionProperties, decodeKeyValue(r, r.uint32()));
         break;
       case 19:
         expectWireType(tag, 0);
@@ -2875,7 +2855,7 @@ export function decodeCommandSubscribe(r: Reader, length?: number): Decoded<Comm
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 31) throw missingField("CommandSubscribe", ["topic","subscription","subType","consumerId","requestId"], seen);
+  if (seen !== 31) throw missingField("CommandSubscribe", m, 31 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2895,7 +2875,7 @@ export function encodeCommandFlow(m: CommandFlow, w: Writer): Writer {
 }
 
 export function decodeCommandFlow(r: Reader, length?: number): CommandFlow {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandFlow> = {
     consumerId: 0,
     messagePermits: 0,
@@ -2918,7 +2898,7 @@ export function decodeCommandFlow(r: Reader, length?: number): CommandFlow {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandFlow", ["consumerId","messagePermits"], seen);
+  if (seen !== 3) throw missingField("CommandFlow", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -2947,7 +2927,7 @@ export function encodeCommandMessage(m: CommandMessage, w: Writer): Writer {
 }
 
 export function decodeCommandMessage(r: Reader, length?: number): Decoded<CommandMessage> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandMessage>> = {
     consumerId: 0,
     messageId: undefined as unknown as MessageIdData,
@@ -2977,13 +2957,11 @@ export function decodeCommandMessage(r: Reader, length?: number): Decoded<Comman
         if ((tag & 7) === 2) {
           const packedEnd = endOf(r, r.uint32());
           while (r.pos < packedEnd) {
-            if (m.ackSet === NONE) m.ackSet = [];
-            (m.ackSet as Bits64[]).push(readBits64(r));
+            m.ackSet = appended(m.ackSet, readBits64(r));
           }
         } else {
           expectWireType(tag, 0);
-          if (m.ackSet === NONE) m.ackSet = [];
-          (m.ackSet as Bits64[]).push(readBits64(r));
+          m.ackSet = appended(m.ackSet, readBits64(r));
         }
         break;
       case 5:
@@ -2994,7 +2972,7 @@ export function decodeCommandMessage(r: Reader, length?: number): Decoded<Comman
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandMessage", ["consumerId","messageId"], seen);
+  if (seen !== 3) throw missingField("CommandMessage", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3049,7 +3027,7 @@ export function encodeCommandAck(m: CommandAck, w: Writer): Writer {
 }
 
 export function decodeCommandAck(r: Reader, length?: number): Decoded<CommandAck> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandAck>> = {
     consumerId: 0,
     ackType: 0 as CommandAckAckType,
@@ -3076,8 +3054,7 @@ export function decodeCommandAck(r: Reader, length?: number): Decoded<CommandAck
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.messageId === NONE) m.messageId = [];
-        (m.messageId as MessageIdData[]).push(decodeMessageIdData(r, r.uint32()));
+        m.messageId = appended(m.messageId, decodeMessageIdData(r, r.uint32()));
         break;
       case 4:
         expectWireType(tag, 0);
@@ -3085,8 +3062,7 @@ export function decodeCommandAck(r: Reader, length?: number): Decoded<CommandAck
         break;
       case 5:
         expectWireType(tag, 2);
-        if (m.properties === NONE) m.properties = [];
-        (m.properties as KeyLongValue[]).push(decodeKeyLongValue(r, r.uint32()));
+        m.properties = appended(m.properties, decodeKeyLongValue(r, r.uint32()));
         break;
       case 6:
         expectWireType(tag, 0);
@@ -3104,7 +3080,7 @@ export function decodeCommandAck(r: Reader, length?: number): Decoded<CommandAck
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandAck", ["consumerId","ackType"], seen);
+  if (seen !== 3) throw missingField("CommandAck", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3136,7 +3112,7 @@ export function encodeCommandAckResponse(m: CommandAckResponse, w: Writer): Writ
 }
 
 export function decodeCommandAckResponse(r: Reader, length?: number): CommandAckResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandAckResponse> = {
     consumerId: 0,
     txnidLeastBits: undefined,
@@ -3178,7 +3154,7 @@ export function decodeCommandAckResponse(r: Reader, length?: number): CommandAck
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandAckResponse", ["consumerId"], seen);
+  if (seen !== 1) throw missingField("CommandAckResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3201,7 +3177,7 @@ export function encodeCommandRedeliverUnacknowledgedMessages(m: CommandRedeliver
 }
 
 export function decodeCommandRedeliverUnacknowledgedMessages(r: Reader, length?: number): Decoded<CommandRedeliverUnacknowledgedMessages> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandRedeliverUnacknowledgedMessages>> = {
     consumerId: 0,
     messageIds: NONE as readonly MessageIdData[],
@@ -3218,8 +3194,7 @@ export function decodeCommandRedeliverUnacknowledgedMessages(r: Reader, length?:
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.messageIds === NONE) m.messageIds = [];
-        (m.messageIds as MessageIdData[]).push(decodeMessageIdData(r, r.uint32()));
+        m.messageIds = appended(m.messageIds, decodeMessageIdData(r, r.uint32()));
         break;
       case 3:
         expectWireType(tag, 0);
@@ -3229,7 +3204,7 @@ export function decodeCommandRedeliverUnacknowledgedMessages(r: Reader, length?:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandRedeliverUnacknowledgedMessages", ["consumerId"], seen);
+  if (seen !== 1) throw missingField("CommandRedeliverUnacknowledgedMessages", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3249,7 +3224,7 @@ export function encodeCommandActiveConsumerChange(m: CommandActiveConsumerChange
 }
 
 export function decodeCommandActiveConsumerChange(r: Reader, length?: number): CommandActiveConsumerChange {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandActiveConsumerChange> = {
     consumerId: 0,
     isActive: undefined,
@@ -3271,7 +3246,7 @@ export function decodeCommandActiveConsumerChange(r: Reader, length?: number): C
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandActiveConsumerChange", ["consumerId"], seen);
+  if (seen !== 1) throw missingField("CommandActiveConsumerChange", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3297,7 +3272,7 @@ export function encodeCommandSeek(m: CommandSeek, w: Writer): Writer {
 }
 
 export function decodeCommandSeek(r: Reader, length?: number): CommandSeek {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandSeek> = {
     consumerId: 0,
     requestId: 0,
@@ -3330,7 +3305,7 @@ export function decodeCommandSeek(r: Reader, length?: number): CommandSeek {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandSeek", ["consumerId","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandSeek", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3347,7 +3322,7 @@ export function encodeCommandReachedEndOfTopic(m: CommandReachedEndOfTopic, w: W
 }
 
 export function decodeCommandReachedEndOfTopic(r: Reader, length?: number): CommandReachedEndOfTopic {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandReachedEndOfTopic> = {
     consumerId: 0,
   };
@@ -3364,7 +3339,7 @@ export function decodeCommandReachedEndOfTopic(r: Reader, length?: number): Comm
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandReachedEndOfTopic", ["consumerId"], seen);
+  if (seen !== 1) throw missingField("CommandReachedEndOfTopic", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3387,7 +3362,7 @@ export function encodeCommandUnsubscribe(m: CommandUnsubscribe, w: Writer): Writ
 }
 
 export function decodeCommandUnsubscribe(r: Reader, length?: number): CommandUnsubscribe {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandUnsubscribe> = {
     consumerId: 0,
     requestId: 0,
@@ -3415,7 +3390,7 @@ export function decodeCommandUnsubscribe(r: Reader, length?: number): CommandUns
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandUnsubscribe", ["consumerId","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandUnsubscribe", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3441,7 +3416,7 @@ export function encodeCommandCloseConsumer(m: CommandCloseConsumer, w: Writer): 
 }
 
 export function decodeCommandCloseConsumer(r: Reader, length?: number): CommandCloseConsumer {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandCloseConsumer> = {
     consumerId: 0,
     requestId: 0,
@@ -3474,7 +3449,7 @@ export function decodeCommandCloseConsumer(r: Reader, length?: number): CommandC
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandCloseConsumer", ["consumerId","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandCloseConsumer", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3494,7 +3469,7 @@ export function encodeCommandConsumerStats(m: CommandConsumerStats, w: Writer): 
 }
 
 export function decodeCommandConsumerStats(r: Reader, length?: number): CommandConsumerStats {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandConsumerStats> = {
     requestId: 0,
     consumerId: 0,
@@ -3517,7 +3492,7 @@ export function decodeCommandConsumerStats(r: Reader, length?: number): CommandC
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandConsumerStats", ["requestId","consumerId"], seen);
+  if (seen !== 3) throw missingField("CommandConsumerStats", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3579,7 +3554,7 @@ export function encodeCommandConsumerStatsResponse(m: CommandConsumerStatsRespon
 }
 
 export function decodeCommandConsumerStatsResponse(r: Reader, length?: number): CommandConsumerStatsResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandConsumerStatsResponse> = {
     requestId: 0,
     errorCode: undefined,
@@ -3671,7 +3646,7 @@ export function decodeCommandConsumerStatsResponse(r: Reader, length?: number): 
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandConsumerStatsResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandConsumerStatsResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3691,7 +3666,7 @@ export function encodeCommandGetLastMessageId(m: CommandGetLastMessageId, w: Wri
 }
 
 export function decodeCommandGetLastMessageId(r: Reader, length?: number): CommandGetLastMessageId {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandGetLastMessageId> = {
     consumerId: 0,
     requestId: 0,
@@ -3714,7 +3689,7 @@ export function decodeCommandGetLastMessageId(r: Reader, length?: number): Comma
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandGetLastMessageId", ["consumerId","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandGetLastMessageId", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3737,7 +3712,7 @@ export function encodeCommandGetLastMessageIdResponse(m: CommandGetLastMessageId
 }
 
 export function decodeCommandGetLastMessageIdResponse(r: Reader, length?: number): CommandGetLastMessageIdResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandGetLastMessageIdResponse> = {
     lastMessageId: undefined as unknown as MessageIdData,
     requestId: 0,
@@ -3765,7 +3740,7 @@ export function decodeCommandGetLastMessageIdResponse(r: Reader, length?: number
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandGetLastMessageIdResponse", ["lastMessageId","requestId"], seen);
+  if (seen !== 3) throw missingField("CommandGetLastMessageIdResponse", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3785,7 +3760,7 @@ export function encodeCommandSuccess(m: CommandSuccess, w: Writer): Writer {
 }
 
 export function decodeCommandSuccess(r: Reader, length?: number): CommandSuccess {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandSuccess> = {
     requestId: 0,
     schema: undefined,
@@ -3807,7 +3782,7 @@ export function decodeCommandSuccess(r: Reader, length?: number): CommandSuccess
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandSuccess", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandSuccess", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3830,7 +3805,7 @@ export function encodeCommandError(m: CommandError, w: Writer): Writer {
 }
 
 export function decodeCommandError(r: Reader, length?: number): CommandError {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandError> = {
     requestId: 0,
     error: 0 as ServerError,
@@ -3859,7 +3834,7 @@ export function decodeCommandError(r: Reader, length?: number): CommandError {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 7) throw missingField("CommandError", ["requestId","error","message"], seen);
+  if (seen !== 7) throw missingField("CommandError", m, 7 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3882,7 +3857,7 @@ export function encodeCommandGetSchema(m: CommandGetSchema, w: Writer): Writer {
 }
 
 export function decodeCommandGetSchema(r: Reader, length?: number): CommandGetSchema {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandGetSchema> = {
     requestId: 0,
     topic: "",
@@ -3910,7 +3885,7 @@ export function decodeCommandGetSchema(r: Reader, length?: number): CommandGetSc
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandGetSchema", ["requestId","topic"], seen);
+  if (seen !== 3) throw missingField("CommandGetSchema", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -3939,7 +3914,7 @@ export function encodeCommandGetSchemaResponse(m: CommandGetSchemaResponse, w: W
 }
 
 export function decodeCommandGetSchemaResponse(r: Reader, length?: number): CommandGetSchemaResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandGetSchemaResponse> = {
     requestId: 0,
     errorCode: undefined,
@@ -3976,7 +3951,7 @@ export function decodeCommandGetSchemaResponse(r: Reader, length?: number): Comm
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandGetSchemaResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandGetSchemaResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4002,7 +3977,7 @@ export function encodeCommandGetOrCreateSchema(m: CommandGetOrCreateSchema, w: W
 }
 
 export function decodeCommandGetOrCreateSchema(r: Reader, length?: number): CommandGetOrCreateSchema {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandGetOrCreateSchema> = {
     requestId: 0,
     topic: "",
@@ -4036,7 +4011,7 @@ export function decodeCommandGetOrCreateSchema(r: Reader, length?: number): Comm
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 7) throw missingField("CommandGetOrCreateSchema", ["requestId","topic","schema"], seen);
+  if (seen !== 7) throw missingField("CommandGetOrCreateSchema", m, 7 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4062,7 +4037,7 @@ export function encodeCommandGetOrCreateSchemaResponse(m: CommandGetOrCreateSche
 }
 
 export function decodeCommandGetOrCreateSchemaResponse(r: Reader, length?: number): CommandGetOrCreateSchemaResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandGetOrCreateSchemaResponse> = {
     requestId: 0,
     errorCode: undefined,
@@ -4094,7 +4069,7 @@ export function decodeCommandGetOrCreateSchemaResponse(r: Reader, length?: numbe
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandGetOrCreateSchemaResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandGetOrCreateSchemaResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4117,7 +4092,7 @@ export function encodeCommandTcClientConnectRequest(m: CommandTcClientConnectReq
 }
 
 export function decodeCommandTcClientConnectRequest(r: Reader, length?: number): CommandTcClientConnectRequest {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandTcClientConnectRequest> = {
     requestId: 0,
     tcId: 0,
@@ -4145,7 +4120,7 @@ export function decodeCommandTcClientConnectRequest(r: Reader, length?: number):
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandTcClientConnectRequest", ["requestId","tcId"], seen);
+  if (seen !== 3) throw missingField("CommandTcClientConnectRequest", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4168,7 +4143,7 @@ export function encodeCommandTcClientConnectResponse(m: CommandTcClientConnectRe
 }
 
 export function decodeCommandTcClientConnectResponse(r: Reader, length?: number): CommandTcClientConnectResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandTcClientConnectResponse> = {
     requestId: 0,
     error: undefined,
@@ -4195,7 +4170,7 @@ export function decodeCommandTcClientConnectResponse(r: Reader, length?: number)
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandTcClientConnectResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandTcClientConnectResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4221,7 +4196,7 @@ export function encodeCommandNewTxn(m: CommandNewTxn, w: Writer): Writer {
 }
 
 export function decodeCommandNewTxn(r: Reader, length?: number): CommandNewTxn {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandNewTxn> = {
     requestId: 0,
     txnTtlMillis: undefined,
@@ -4253,7 +4228,7 @@ export function decodeCommandNewTxn(r: Reader, length?: number): CommandNewTxn {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandNewTxn", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandNewTxn", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4282,7 +4257,7 @@ export function encodeCommandNewTxnResponse(m: CommandNewTxnResponse, w: Writer)
 }
 
 export function decodeCommandNewTxnResponse(r: Reader, length?: number): CommandNewTxnResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandNewTxnResponse> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4319,7 +4294,7 @@ export function decodeCommandNewTxnResponse(r: Reader, length?: number): Command
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandNewTxnResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandNewTxnResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4348,7 +4323,7 @@ export function encodeCommandAddPartitionToTxn(m: CommandAddPartitionToTxn, w: W
 }
 
 export function decodeCommandAddPartitionToTxn(r: Reader, length?: number): Decoded<CommandAddPartitionToTxn> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandAddPartitionToTxn>> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4375,8 +4350,7 @@ export function decodeCommandAddPartitionToTxn(r: Reader, length?: number): Deco
         break;
       case 4:
         expectWireType(tag, 2);
-        if (m.partitions === NONE) m.partitions = [];
-        (m.partitions as string[]).push(r.string());
+        m.partitions = appended(m.partitions, r.string());
         break;
       case 5:
         expectWireType(tag, 0);
@@ -4386,7 +4360,7 @@ export function decodeCommandAddPartitionToTxn(r: Reader, length?: number): Deco
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandAddPartitionToTxn", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandAddPartitionToTxn", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4415,7 +4389,7 @@ export function encodeCommandAddPartitionToTxnResponse(m: CommandAddPartitionToT
 }
 
 export function decodeCommandAddPartitionToTxnResponse(r: Reader, length?: number): CommandAddPartitionToTxnResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandAddPartitionToTxnResponse> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4452,7 +4426,7 @@ export function decodeCommandAddPartitionToTxnResponse(r: Reader, length?: numbe
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandAddPartitionToTxnResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandAddPartitionToTxnResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4472,7 +4446,7 @@ export function encodeSubscription(m: Subscription, w: Writer): Writer {
 }
 
 export function decodeSubscription(r: Reader, length?: number): Subscription {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Subscription> = {
     topic: "",
     subscription: "",
@@ -4495,7 +4469,7 @@ export function decodeSubscription(r: Reader, length?: number): Subscription {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("Subscription", ["topic","subscription"], seen);
+  if (seen !== 3) throw missingField("Subscription", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4524,7 +4498,7 @@ export function encodeCommandAddSubscriptionToTxn(m: CommandAddSubscriptionToTxn
 }
 
 export function decodeCommandAddSubscriptionToTxn(r: Reader, length?: number): Decoded<CommandAddSubscriptionToTxn> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandAddSubscriptionToTxn>> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4551,8 +4525,7 @@ export function decodeCommandAddSubscriptionToTxn(r: Reader, length?: number): D
         break;
       case 4:
         expectWireType(tag, 2);
-        if (m.subscription === NONE) m.subscription = [];
-        (m.subscription as Subscription[]).push(decodeSubscription(r, r.uint32()));
+        m.subscription = appended(m.subscription, decodeSubscription(r, r.uint32()));
         break;
       case 5:
         expectWireType(tag, 0);
@@ -4562,7 +4535,7 @@ export function decodeCommandAddSubscriptionToTxn(r: Reader, length?: number): D
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandAddSubscriptionToTxn", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandAddSubscriptionToTxn", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4591,7 +4564,7 @@ export function encodeCommandAddSubscriptionToTxnResponse(m: CommandAddSubscript
 }
 
 export function decodeCommandAddSubscriptionToTxnResponse(r: Reader, length?: number): CommandAddSubscriptionToTxnResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandAddSubscriptionToTxnResponse> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4628,7 +4601,7 @@ export function decodeCommandAddSubscriptionToTxnResponse(r: Reader, length?: nu
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandAddSubscriptionToTxnResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandAddSubscriptionToTxnResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4657,7 +4630,7 @@ export function encodeCommandEndTxn(m: CommandEndTxn, w: Writer): Writer {
 }
 
 export function decodeCommandEndTxn(r: Reader, length?: number): CommandEndTxn {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandEndTxn> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4694,7 +4667,7 @@ export function decodeCommandEndTxn(r: Reader, length?: number): CommandEndTxn {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandEndTxn", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandEndTxn", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4723,7 +4696,7 @@ export function encodeCommandEndTxnResponse(m: CommandEndTxnResponse, w: Writer)
 }
 
 export function decodeCommandEndTxnResponse(r: Reader, length?: number): CommandEndTxnResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandEndTxnResponse> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4760,7 +4733,7 @@ export function decodeCommandEndTxnResponse(r: Reader, length?: number): Command
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandEndTxnResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandEndTxnResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4792,7 +4765,7 @@ export function encodeCommandEndTxnOnPartition(m: CommandEndTxnOnPartition, w: W
 }
 
 export function decodeCommandEndTxnOnPartition(r: Reader, length?: number): CommandEndTxnOnPartition {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandEndTxnOnPartition> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4834,7 +4807,7 @@ export function decodeCommandEndTxnOnPartition(r: Reader, length?: number): Comm
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandEndTxnOnPartition", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandEndTxnOnPartition", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4863,7 +4836,7 @@ export function encodeCommandEndTxnOnPartitionResponse(m: CommandEndTxnOnPartiti
 }
 
 export function decodeCommandEndTxnOnPartitionResponse(r: Reader, length?: number): CommandEndTxnOnPartitionResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandEndTxnOnPartitionResponse> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4900,7 +4873,7 @@ export function decodeCommandEndTxnOnPartitionResponse(r: Reader, length?: numbe
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandEndTxnOnPartitionResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandEndTxnOnPartitionResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -4932,7 +4905,7 @@ export function encodeCommandEndTxnOnSubscription(m: CommandEndTxnOnSubscription
 }
 
 export function decodeCommandEndTxnOnSubscription(r: Reader, length?: number): CommandEndTxnOnSubscription {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandEndTxnOnSubscription> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -4974,7 +4947,7 @@ export function decodeCommandEndTxnOnSubscription(r: Reader, length?: number): C
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandEndTxnOnSubscription", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandEndTxnOnSubscription", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5003,7 +4976,7 @@ export function encodeCommandEndTxnOnSubscriptionResponse(m: CommandEndTxnOnSubs
 }
 
 export function decodeCommandEndTxnOnSubscriptionResponse(r: Reader, length?: number): CommandEndTxnOnSubscriptionResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandEndTxnOnSubscriptionResponse> = {
     requestId: 0,
     txnidLeastBits: undefined,
@@ -5040,7 +5013,7 @@ export function decodeCommandEndTxnOnSubscriptionResponse(r: Reader, length?: nu
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandEndTxnOnSubscriptionResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandEndTxnOnSubscriptionResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5063,7 +5036,7 @@ export function encodeTcAssignment(m: TcAssignment, w: Writer): Writer {
 }
 
 export function decodeTcAssignment(r: Reader, length?: number): TcAssignment {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<TcAssignment> = {
     tcId: 0,
     brokerServiceUrl: undefined,
@@ -5090,7 +5063,7 @@ export function decodeTcAssignment(r: Reader, length?: number): TcAssignment {
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("TcAssignment", ["tcId"], seen);
+  if (seen !== 1) throw missingField("TcAssignment", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5110,7 +5083,7 @@ export function encodeTcAssignmentsSnapshot(m: TcAssignmentsSnapshot, w: Writer)
 }
 
 export function decodeTcAssignmentsSnapshot(r: Reader, length?: number): Decoded<TcAssignmentsSnapshot> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<TcAssignmentsSnapshot>> = {
     parallelism: 0,
     assignments: NONE as readonly TcAssignment[],
@@ -5126,14 +5099,13 @@ export function decodeTcAssignmentsSnapshot(r: Reader, length?: number): Decoded
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.assignments === NONE) m.assignments = [];
-        (m.assignments as TcAssignment[]).push(decodeTcAssignment(r, r.uint32()));
+        m.assignments = appended(m.assignments, decodeTcAssignment(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("TcAssignmentsSnapshot", ["parallelism"], seen);
+  if (seen !== 1) throw missingField("TcAssignmentsSnapshot", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5150,7 +5122,7 @@ export function encodeCommandWatchTcAssignments(m: CommandWatchTcAssignments, w:
 }
 
 export function decodeCommandWatchTcAssignments(r: Reader, length?: number): CommandWatchTcAssignments {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandWatchTcAssignments> = {
     watchId: 0,
   };
@@ -5167,7 +5139,7 @@ export function decodeCommandWatchTcAssignments(r: Reader, length?: number): Com
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandWatchTcAssignments", ["watchId"], seen);
+  if (seen !== 1) throw missingField("CommandWatchTcAssignments", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5193,7 +5165,7 @@ export function encodeCommandWatchTcAssignmentsUpdate(m: CommandWatchTcAssignmen
 }
 
 export function decodeCommandWatchTcAssignmentsUpdate(r: Reader, length?: number): CommandWatchTcAssignmentsUpdate {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandWatchTcAssignmentsUpdate> = {
     watchId: 0,
     snapshot: undefined,
@@ -5225,7 +5197,7 @@ export function decodeCommandWatchTcAssignmentsUpdate(r: Reader, length?: number
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandWatchTcAssignmentsUpdate", ["watchId"], seen);
+  if (seen !== 1) throw missingField("CommandWatchTcAssignmentsUpdate", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5242,7 +5214,7 @@ export function encodeCommandWatchTcAssignmentsClose(m: CommandWatchTcAssignment
 }
 
 export function decodeCommandWatchTcAssignmentsClose(r: Reader, length?: number): CommandWatchTcAssignmentsClose {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandWatchTcAssignmentsClose> = {
     watchId: 0,
   };
@@ -5259,7 +5231,7 @@ export function decodeCommandWatchTcAssignmentsClose(r: Reader, length?: number)
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandWatchTcAssignmentsClose", ["watchId"], seen);
+  if (seen !== 1) throw missingField("CommandWatchTcAssignmentsClose", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5323,7 +5295,7 @@ export function encodeSegmentInfoProto(m: SegmentInfoProto, w: Writer): Writer {
 }
 
 export function decodeSegmentInfoProto(r: Reader, length?: number): Decoded<SegmentInfoProto> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<SegmentInfoProto>> = {
     segmentId: 0,
     hashStart: 0,
@@ -5366,32 +5338,28 @@ export function decodeSegmentInfoProto(r: Reader, length?: number): Decoded<Segm
         if ((tag & 7) === 2) {
           const packedEnd = endOf(r, r.uint32());
           while (r.pos < packedEnd) {
-            if (m.parentIds === NONE) m.parentIds = [];
-            (m.parentIds as number[]).push(readInt64(r));
+            m.parentIds = appended(m.parentIds, readInt64(r));
           }
         } else {
           expectWireType(tag, 0);
-          if (m.parentIds === NONE) m.parentIds = [];
-          (m.parentIds as number[]).push(readInt64(r));
+          m.parentIds = appended(m.parentIds, readInt64(r));
         }
         break;
       case 6:
         if ((tag & 7) === 2) {
           const packedEnd = endOf(r, r.uint32());
           while (r.pos < packedEnd) {
-            if (m.childIds === NONE) m.childIds = [];
-            (m.childIds as number[]).push(readInt64(r));
+            m.childIds = appended(m.childIds, readInt64(r));
           }
         } else {
           expectWireType(tag, 0);
-          if (m.childIds === NONE) m.childIds = [];
-          (m.childIds as number[]).push(readInt64(r));
+          m.childIds = appended(m.childIds, readInt64(r));
         }
         break;
       case 7:
         expectWireType(tag, 0);
         m.createdAtEpoch = readInt64(r);
-        seen |= 16;
+        seen |= 64;
         break;
       case 8:
         expectWireType(tag, 0);
@@ -5400,7 +5368,7 @@ export function decodeSegmentInfoProto(r: Reader, length?: number): Decoded<Segm
       case 9:
         expectWireType(tag, 0);
         m.createdAtMs = readInt64(r);
-        seen |= 32;
+        seen |= 256;
         break;
       case 10:
         expectWireType(tag, 0);
@@ -5414,20 +5382,18 @@ export function decodeSegmentInfoProto(r: Reader, length?: number): Decoded<Segm
         if ((tag & 7) === 2) {
           const packedEnd = endOf(r, r.uint32());
           while (r.pos < packedEnd) {
-            if (m.entryBucketSplits === NONE) m.entryBucketSplits = [];
-            (m.entryBucketSplits as number[]).push(r.uint32());
+            m.entryBucketSplits = appended(m.entryBucketSplits, r.uint32());
           }
         } else {
           expectWireType(tag, 0);
-          if (m.entryBucketSplits === NONE) m.entryBucketSplits = [];
-          (m.entryBucketSplits as number[]).push(r.uint32());
+          m.entryBucketSplits = appended(m.entryBucketSplits, r.uint32());
         }
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 63) throw missingField("SegmentInfoProto", ["segmentId","hashStart","hashEnd","state","createdAtEpoch","createdAtMs"], seen);
+  if (seen !== 335) throw missingField("SegmentInfoProto", m, 335 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5450,7 +5416,7 @@ export function encodeSegmentBrokerAddress(m: SegmentBrokerAddress, w: Writer): 
 }
 
 export function decodeSegmentBrokerAddress(r: Reader, length?: number): SegmentBrokerAddress {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<SegmentBrokerAddress> = {
     segmentId: 0,
     brokerUrl: "",
@@ -5478,7 +5444,7 @@ export function decodeSegmentBrokerAddress(r: Reader, length?: number): SegmentB
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("SegmentBrokerAddress", ["segmentId","brokerUrl"], seen);
+  if (seen !== 3) throw missingField("SegmentBrokerAddress", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5507,7 +5473,7 @@ export function encodeScalableTopicDAG(m: ScalableTopicDAG, w: Writer): Writer {
 }
 
 export function decodeScalableTopicDAG(r: Reader, length?: number): Decoded<ScalableTopicDAG> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<ScalableTopicDAG>> = {
     epoch: 0,
     segments: NONE as readonly SegmentInfoProto[],
@@ -5526,13 +5492,11 @@ export function decodeScalableTopicDAG(r: Reader, length?: number): Decoded<Scal
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.segments === NONE) m.segments = [];
-        (m.segments as SegmentInfoProto[]).push(decodeSegmentInfoProto(r, r.uint32()));
+        m.segments = appended(m.segments, decodeSegmentInfoProto(r, r.uint32()));
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.segmentBrokers === NONE) m.segmentBrokers = [];
-        (m.segmentBrokers as SegmentBrokerAddress[]).push(decodeSegmentBrokerAddress(r, r.uint32()));
+        m.segmentBrokers = appended(m.segmentBrokers, decodeSegmentBrokerAddress(r, r.uint32()));
         break;
       case 4:
         expectWireType(tag, 2);
@@ -5546,7 +5510,7 @@ export function decodeScalableTopicDAG(r: Reader, length?: number): Decoded<Scal
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("ScalableTopicDAG", ["epoch"], seen);
+  if (seen !== 1) throw missingField("ScalableTopicDAG", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5575,7 +5539,7 @@ export function encodeScalableAssignedSegment(m: ScalableAssignedSegment, w: Wri
 }
 
 export function decodeScalableAssignedSegment(r: Reader, length?: number): Decoded<ScalableAssignedSegment> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<ScalableAssignedSegment>> = {
     segmentId: 0,
     hashStart: 0,
@@ -5609,14 +5573,13 @@ export function decodeScalableAssignedSegment(r: Reader, length?: number): Decod
         break;
       case 5:
         expectWireType(tag, 2);
-        if (m.bucketRanges === NONE) m.bucketRanges = [];
-        (m.bucketRanges as IntRange[]).push(decodeIntRange(r, r.uint32()));
+        m.bucketRanges = appended(m.bucketRanges, decodeIntRange(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 15) throw missingField("ScalableAssignedSegment", ["segmentId","hashStart","hashEnd","segmentTopic"], seen);
+  if (seen !== 15) throw missingField("ScalableAssignedSegment", m, 15 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5636,7 +5599,7 @@ export function encodeScalableConsumerAssignment(m: ScalableConsumerAssignment, 
 }
 
 export function decodeScalableConsumerAssignment(r: Reader, length?: number): Decoded<ScalableConsumerAssignment> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<ScalableConsumerAssignment>> = {
     layoutEpoch: 0,
     segments: NONE as readonly ScalableAssignedSegment[],
@@ -5652,14 +5615,13 @@ export function decodeScalableConsumerAssignment(r: Reader, length?: number): De
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.segments === NONE) m.segments = [];
-        (m.segments as ScalableAssignedSegment[]).push(decodeScalableAssignedSegment(r, r.uint32()));
+        m.segments = appended(m.segments, decodeScalableAssignedSegment(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("ScalableConsumerAssignment", ["layoutEpoch"], seen);
+  if (seen !== 1) throw missingField("ScalableConsumerAssignment", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5676,7 +5638,7 @@ export function encodeScalableTopicsSnapshot(m: ScalableTopicsSnapshot, w: Write
 }
 
 export function decodeScalableTopicsSnapshot(r: Reader, length?: number): Decoded<ScalableTopicsSnapshot> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<ScalableTopicsSnapshot>> = {
     topics: NONE as readonly string[],
   };
@@ -5685,8 +5647,7 @@ export function decodeScalableTopicsSnapshot(r: Reader, length?: number): Decode
     switch (tag >>> 3) {
       case 1:
         expectWireType(tag, 2);
-        if (m.topics === NONE) m.topics = [];
-        (m.topics as string[]).push(r.string());
+        m.topics = appended(m.topics, r.string());
         break;
       default:
         r.skipType(tag & 7);
@@ -5711,7 +5672,7 @@ export function encodeScalableTopicsDiff(m: ScalableTopicsDiff, w: Writer): Writ
 }
 
 export function decodeScalableTopicsDiff(r: Reader, length?: number): Decoded<ScalableTopicsDiff> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<ScalableTopicsDiff>> = {
     added: NONE as readonly string[],
     removed: NONE as readonly string[],
@@ -5721,13 +5682,11 @@ export function decodeScalableTopicsDiff(r: Reader, length?: number): Decoded<Sc
     switch (tag >>> 3) {
       case 1:
         expectWireType(tag, 2);
-        if (m.added === NONE) m.added = [];
-        (m.added as string[]).push(r.string());
+        m.added = appended(m.added, r.string());
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.removed === NONE) m.removed = [];
-        (m.removed as string[]).push(r.string());
+        m.removed = appended(m.removed, r.string());
         break;
       default:
         r.skipType(tag & 7);
@@ -5755,7 +5714,7 @@ export function encodeCommandScalableTopicLookup(m: CommandScalableTopicLookup, 
 }
 
 export function decodeCommandScalableTopicLookup(r: Reader, length?: number): CommandScalableTopicLookup {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicLookup> = {
     sessionId: 0,
     topic: "",
@@ -5783,7 +5742,7 @@ export function decodeCommandScalableTopicLookup(r: Reader, length?: number): Co
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandScalableTopicLookup", ["sessionId","topic"], seen);
+  if (seen !== 3) throw missingField("CommandScalableTopicLookup", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5812,7 +5771,7 @@ export function encodeCommandScalableTopicUpdate(m: CommandScalableTopicUpdate, 
 }
 
 export function decodeCommandScalableTopicUpdate(r: Reader, length?: number): CommandScalableTopicUpdate {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicUpdate> = {
     sessionId: 0,
     dag: undefined,
@@ -5849,7 +5808,7 @@ export function decodeCommandScalableTopicUpdate(r: Reader, length?: number): Co
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandScalableTopicUpdate", ["sessionId"], seen);
+  if (seen !== 1) throw missingField("CommandScalableTopicUpdate", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5866,7 +5825,7 @@ export function encodeCommandScalableTopicClose(m: CommandScalableTopicClose, w:
 }
 
 export function decodeCommandScalableTopicClose(r: Reader, length?: number): CommandScalableTopicClose {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicClose> = {
     sessionId: 0,
   };
@@ -5883,7 +5842,7 @@ export function decodeCommandScalableTopicClose(r: Reader, length?: number): Com
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandScalableTopicClose", ["sessionId"], seen);
+  if (seen !== 1) throw missingField("CommandScalableTopicClose", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5915,7 +5874,7 @@ export function encodeCommandScalableTopicSubscribe(m: CommandScalableTopicSubsc
 }
 
 export function decodeCommandScalableTopicSubscribe(r: Reader, length?: number): CommandScalableTopicSubscribe {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicSubscribe> = {
     requestId: 0,
     topic: "",
@@ -5962,7 +5921,7 @@ export function decodeCommandScalableTopicSubscribe(r: Reader, length?: number):
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 63) throw missingField("CommandScalableTopicSubscribe", ["requestId","topic","subscription","consumerName","consumerId","consumerType"], seen);
+  if (seen !== 63) throw missingField("CommandScalableTopicSubscribe", m, 63 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -5988,7 +5947,7 @@ export function encodeCommandScalableTopicSubscribeResponse(m: CommandScalableTo
 }
 
 export function decodeCommandScalableTopicSubscribeResponse(r: Reader, length?: number): CommandScalableTopicSubscribeResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicSubscribeResponse> = {
     requestId: 0,
     error: undefined,
@@ -6020,7 +5979,7 @@ export function decodeCommandScalableTopicSubscribeResponse(r: Reader, length?: 
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandScalableTopicSubscribeResponse", ["requestId"], seen);
+  if (seen !== 1) throw missingField("CommandScalableTopicSubscribeResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6040,7 +5999,7 @@ export function encodeCommandScalableTopicAssignmentUpdate(m: CommandScalableTop
 }
 
 export function decodeCommandScalableTopicAssignmentUpdate(r: Reader, length?: number): CommandScalableTopicAssignmentUpdate {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicAssignmentUpdate> = {
     consumerId: 0,
     assignment: undefined as unknown as ScalableConsumerAssignment,
@@ -6063,7 +6022,7 @@ export function decodeCommandScalableTopicAssignmentUpdate(r: Reader, length?: n
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandScalableTopicAssignmentUpdate", ["consumerId","assignment"], seen);
+  if (seen !== 3) throw missingField("CommandScalableTopicAssignmentUpdate", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6083,7 +6042,7 @@ export function encodeCommandScalableTopicUnsubscribe(m: CommandScalableTopicUns
 }
 
 export function decodeCommandScalableTopicUnsubscribe(r: Reader, length?: number): CommandScalableTopicUnsubscribe {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicUnsubscribe> = {
     requestId: 0,
     consumerId: 0,
@@ -6106,7 +6065,7 @@ export function decodeCommandScalableTopicUnsubscribe(r: Reader, length?: number
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandScalableTopicUnsubscribe", ["requestId","consumerId"], seen);
+  if (seen !== 3) throw missingField("CommandScalableTopicUnsubscribe", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6132,7 +6091,7 @@ export function encodeCommandWatchScalableTopics(m: CommandWatchScalableTopics, 
 }
 
 export function decodeCommandWatchScalableTopics(r: Reader, length?: number): Decoded<CommandWatchScalableTopics> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<CommandWatchScalableTopics>> = {
     watchId: 0,
     namespace: "",
@@ -6155,8 +6114,7 @@ export function decodeCommandWatchScalableTopics(r: Reader, length?: number): De
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.propertyFilters === NONE) m.propertyFilters = [];
-        (m.propertyFilters as KeyValue[]).push(decodeKeyValue(r, r.uint32()));
+        m.propertyFilters = appended(m.propertyFilters, decodeKeyValue(r, r.uint32()));
         break;
       case 4:
         expectWireType(tag, 2);
@@ -6166,7 +6124,7 @@ export function decodeCommandWatchScalableTopics(r: Reader, length?: number): De
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("CommandWatchScalableTopics", ["watchId","namespace"], seen);
+  if (seen !== 3) throw missingField("CommandWatchScalableTopics", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6195,7 +6153,7 @@ export function encodeCommandWatchScalableTopicsUpdate(m: CommandWatchScalableTo
 }
 
 export function decodeCommandWatchScalableTopicsUpdate(r: Reader, length?: number): CommandWatchScalableTopicsUpdate {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandWatchScalableTopicsUpdate> = {
     watchId: 0,
     snapshot: undefined,
@@ -6232,7 +6190,7 @@ export function decodeCommandWatchScalableTopicsUpdate(r: Reader, length?: numbe
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandWatchScalableTopicsUpdate", ["watchId"], seen);
+  if (seen !== 1) throw missingField("CommandWatchScalableTopicsUpdate", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6249,7 +6207,7 @@ export function encodeCommandWatchScalableTopicsClose(m: CommandWatchScalableTop
 }
 
 export function decodeCommandWatchScalableTopicsClose(r: Reader, length?: number): CommandWatchScalableTopicsClose {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<CommandWatchScalableTopicsClose> = {
     watchId: 0,
   };
@@ -6266,7 +6224,7 @@ export function decodeCommandWatchScalableTopicsClose(r: Reader, length?: number
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("CommandWatchScalableTopicsClose", ["watchId"], seen);
+  if (seen !== 1) throw missingField("CommandWatchScalableTopicsClose", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6286,7 +6244,7 @@ export function encodeMarkersMessageIdData(m: MarkersMessageIdData, w: Writer): 
 }
 
 export function decodeMarkersMessageIdData(r: Reader, length?: number): MarkersMessageIdData {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<MarkersMessageIdData> = {
     ledgerId: 0,
     entryId: 0,
@@ -6309,7 +6267,7 @@ export function decodeMarkersMessageIdData(r: Reader, length?: number): MarkersM
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("MarkersMessageIdData", ["ledgerId","entryId"], seen);
+  if (seen !== 3) throw missingField("MarkersMessageIdData", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6329,7 +6287,7 @@ export function encodeClusterMessageId(m: ClusterMessageId, w: Writer): Writer {
 }
 
 export function decodeClusterMessageId(r: Reader, length?: number): ClusterMessageId {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<ClusterMessageId> = {
     cluster: "",
     messageId: undefined as unknown as MarkersMessageIdData,
@@ -6352,7 +6310,7 @@ export function decodeClusterMessageId(r: Reader, length?: number): ClusterMessa
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 3) throw missingField("ClusterMessageId", ["cluster","messageId"], seen);
+  if (seen !== 3) throw missingField("ClusterMessageId", m, 3 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6372,7 +6330,7 @@ export function encodeReplicatedSubscriptionsSnapshotRequest(m: ReplicatedSubscr
 }
 
 export function decodeReplicatedSubscriptionsSnapshotRequest(r: Reader, length?: number): ReplicatedSubscriptionsSnapshotRequest {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<ReplicatedSubscriptionsSnapshotRequest> = {
     snapshotId: "",
     sourceCluster: undefined,
@@ -6394,7 +6352,7 @@ export function decodeReplicatedSubscriptionsSnapshotRequest(r: Reader, length?:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("ReplicatedSubscriptionsSnapshotRequest", ["snapshotId"], seen);
+  if (seen !== 1) throw missingField("ReplicatedSubscriptionsSnapshotRequest", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6414,7 +6372,7 @@ export function encodeReplicatedSubscriptionsSnapshotResponse(m: ReplicatedSubsc
 }
 
 export function decodeReplicatedSubscriptionsSnapshotResponse(r: Reader, length?: number): ReplicatedSubscriptionsSnapshotResponse {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<ReplicatedSubscriptionsSnapshotResponse> = {
     snapshotId: "",
     cluster: undefined,
@@ -6436,7 +6394,7 @@ export function decodeReplicatedSubscriptionsSnapshotResponse(r: Reader, length?
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("ReplicatedSubscriptionsSnapshotResponse", ["snapshotId"], seen);
+  if (seen !== 1) throw missingField("ReplicatedSubscriptionsSnapshotResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6459,7 +6417,7 @@ export function encodeReplicatedSubscriptionsSnapshot(m: ReplicatedSubscriptions
 }
 
 export function decodeReplicatedSubscriptionsSnapshot(r: Reader, length?: number): Decoded<ReplicatedSubscriptionsSnapshot> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<ReplicatedSubscriptionsSnapshot>> = {
     snapshotId: "",
     localMessageId: undefined,
@@ -6480,14 +6438,13 @@ export function decodeReplicatedSubscriptionsSnapshot(r: Reader, length?: number
         break;
       case 3:
         expectWireType(tag, 2);
-        if (m.clusters === NONE) m.clusters = [];
-        (m.clusters as ClusterMessageId[]).push(decodeClusterMessageId(r, r.uint32()));
+        m.clusters = appended(m.clusters, decodeClusterMessageId(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("ReplicatedSubscriptionsSnapshot", ["snapshotId"], seen);
+  if (seen !== 1) throw missingField("ReplicatedSubscriptionsSnapshot", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -6507,7 +6464,7 @@ export function encodeReplicatedSubscriptionsUpdate(m: ReplicatedSubscriptionsUp
 }
 
 export function decodeReplicatedSubscriptionsUpdate(r: Reader, length?: number): Decoded<ReplicatedSubscriptionsUpdate> {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   const m: Mutable<Decoded<ReplicatedSubscriptionsUpdate>> = {
     subscriptionName: "",
     clusters: NONE as readonly ClusterMessageId[],
@@ -6523,14 +6480,13 @@ export function decodeReplicatedSubscriptionsUpdate(r: Reader, length?: number):
         break;
       case 2:
         expectWireType(tag, 2);
-        if (m.clusters === NONE) m.clusters = [];
-        (m.clusters as ClusterMessageId[]).push(decodeClusterMessageId(r, r.uint32()));
+        m.clusters = appended(m.clusters, decodeClusterMessageId(r, r.uint32()));
         break;
       default:
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 1) throw missingField("ReplicatedSubscriptionsUpdate", ["subscriptionName"], seen);
+  if (seen !== 1) throw missingField("ReplicatedSubscriptionsUpdate", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -7058,7 +7014,7 @@ export function encodeCommand(c: Command, w: Writer): Writer {
 
 /** Reads a BaseCommand. Throws on an unknown type, a missing body or a truncated message. */
 export function decodeCommand(r: Reader, length?: number): Command {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   let type = 0;
   let bodyType = 0;
   let body: unknown;
@@ -7478,7 +7434,7 @@ export type BrokerCommand = Extract<Command, { type: 3 | 7 | 8 | 9 | 13 | 14 | 1
 
 /** Reads a command of the broker. Skips the body of a command that the client does not use, and returns it as `{}`. Throws on a missing body or a truncated message. */
 export function decodeBrokerCommand(r: Reader, length?: number): BrokerCommand {
-  const end = length === undefined ? r.len : endOf(r, length);
+  const end = endOf(r, length);
   let type = 0;
   let bodyType = 0;
   let body: unknown;

@@ -90,11 +90,19 @@ function initial(field) {
   return zero[field.type];
 }
 
+/** Returns the bit of a required field, which stands for its place in the message. */
+function bitOf(field) {
+  const index = field.parent.fieldsArray.indexOf(field);
+  if (index > 29) throw new Error(`${field.fullName}: a required field must be among the first 30`);
+  return 1 << index;
+}
+
 function defaultNote(field) {
   const explicit = field.options?.default;
   return explicit === undefined ? "" : ` Absent means \`${explicit}\`.`;
 }
 
+const HEADER = "// Generated from PulsarApi.proto by scripts/generate.mjs. Do not edit.";
 const out = [];
 const comment = (text, indent = "") => text && out.push(`${indent}/** ${text.replace(/\s+/g, " ").trim()} */`);
 
@@ -132,7 +140,7 @@ function emitMessage(m) {
   const required = fields.filter((f) => f.required);
   const returnType = fields.some((f) => f.repeated) ? `Decoded<${name}>` : name;
   out.push(`export function decode${name}(r: Reader, length?: number): ${returnType} {`);
-  out.push("  const end = length === undefined ? r.len : endOf(r, length);");
+  out.push("  const end = endOf(r, length);");
   if (fields.length) {
     out.push(`  const m: Mutable<${returnType}> = {`, ...fields.map((f) => `    ${f.name}: ${initial(f)},`), "  };");
     if (required.length) out.push("  let seen = 0;");
@@ -140,8 +148,7 @@ function emitMessage(m) {
     for (const f of fields) {
       out.push(`      case ${f.id}:`);
       if (f.repeated) {
-        const push = (indent) =>
-          `${indent}if (m.${f.name} === NONE) m.${f.name} = [];\n${indent}(m.${f.name} as ${tsType(f)}[]).push(${readExpression(f)});`;
+        const push = (indent) => `${indent}m.${f.name} = appended(m.${f.name}, ${readExpression(f)});`;
         if (wireType(f) === 0) {
           out.push(
             "        if ((tag & 7) === 2) {",
@@ -159,14 +166,14 @@ function emitMessage(m) {
         } else out.push(`        expectWireType(tag, 2);`, push("        "));
       } else {
         out.push(`        expectWireType(tag, ${wireType(f)});`, `        m.${f.name} = ${readExpression(f)};`);
-        if (f.required) out.push(`        seen |= ${1 << required.indexOf(f)};`);
+        if (f.required) out.push(`        seen |= ${bitOf(f)};`);
       }
       out.push("        break;");
     }
     out.push("      default:", "        r.skipType(tag & 7);", "    }", "  }");
     if (required.length) {
-      const names = JSON.stringify(required.map((f) => f.name));
-      out.push(`  if (seen !== ${(1 << required.length) - 1}) throw missingField("${name}", ${names}, seen);`);
+      const all = required.reduce((bits, f) => bits | bitOf(f), 0);
+      out.push(`  if (seen !== ${all}) throw missingField("${name}", m, ${all} - seen);`);
     }
     out.push("  if (r.pos !== end) throw overrun();", "  return m;");
   } else {
@@ -198,6 +205,7 @@ function emitBaseCommand(base) {
     if (!field) throw new Error(`BaseCommand.Type.${name} = ${value} has no field of that number`);
     return { name, value, field, body: typeName(field.resolvedType) };
   });
+  writeCommandTypes(pairs);
   comment("The type of a command; each equals the number of its field in BaseCommand.");
   out.push("export const CommandType = {", ...pairs.map((p) => `  ${p.name}: ${p.value},`), "} as const;");
   out.push("export type CommandType = (typeof CommandType)[keyof typeof CommandType];", "");
@@ -238,6 +246,15 @@ function emitBaseCommand(base) {
   emitDecodeCommand("BrokerCommand", named(FROM_BROKER));
 }
 
+function writeCommandTypes(pairs) {
+  const lines = [
+    HEADER,
+    "// The members of `CommandType` as constants. With `import * as CommandType`, a page's bundle contains none of the names.",
+    ...pairs.map((p) => `export const ${p.name} = ${p.value} as const;`),
+  ];
+  writeFileSync(join(here, "gen", "command-types.ts"), `${lines.join("\n")}\n`);
+}
+
 function emitCommandUnion(name, pairs) {
   out.push(`export type ${name} = Extract<Command, { type: ${pairs.map((p) => p.value).join(" | ")} }>;`, "");
 }
@@ -254,12 +271,7 @@ function emitEncodeCommand(name, pairs) {
 
 function emitDecodeCommand(name, pairs) {
   out.push(`export function decode${name}(r: Reader, length?: number): ${name} {`);
-  out.push(
-    "  const end = length === undefined ? r.len : endOf(r, length);",
-    "  let type = 0;",
-    "  let bodyType = 0;",
-    "  let body: unknown;",
-  );
+  out.push("  const end = endOf(r, length);", "  let type = 0;", "  let bodyType = 0;", "  let body: unknown;");
   out.push(
     "  while (r.pos < end) {",
     "    const tag = r.uint32();",
@@ -296,9 +308,9 @@ function emitDecodeCommand(name, pairs) {
 }
 
 out.push(
-  "// Generated from PulsarApi.proto by scripts/generate.mjs. Do not edit.",
+  HEADER,
   'import type { Reader, Writer } from "protobufjs/minimal.js";',
-  'import { type Bits64, type Decoded, EMPTY_BYTES, endOf, expectWireType, type Int64, type Mutable, missingField, NONE, overrun, readBits64, readExact64, readInt64, unknownCommand, writeExact64, writeInt64 } from "../src/protobuf-runtime.ts";',
+  'import { appended, type Bits64, type Decoded, EMPTY_BYTES, endOf, expectWireType, type Int64, type Mutable, missingField, NONE, overrun, readBits64, readExact64, readInt64, unknownCommand, writeExact64, writeInt64 } from "../src/protobuf-runtime.ts";',
   "",
 );
 const base = namespace.lookupType("BaseCommand");

@@ -104,7 +104,16 @@ export function writeInt64(w: Writer, value: number): Writer {
   return w.uint64({ low: (value - high * TWO_32) >>> 0, high: high | 0 } as never);
 }
 
-export function endOf(r: Reader, length: number): number {
+/** Returns a repeated field with one more value. */
+export function appended<T>(values: readonly T[], value: T): readonly T[] {
+  if (values === NONE) return [value];
+  (values as T[]).push(value);
+  return values;
+}
+
+/** Returns where a message ends. Without a length, it fills the rest of the input. */
+export function endOf(r: Reader, length: number | undefined): number {
+  if (length === undefined) return r.len;
   const end = r.pos + length;
   if (end > r.len) throw overrun();
   return end;
@@ -120,8 +129,9 @@ export function overrun(): ProtocolError {
   return new ProtocolError("Truncated", "the message is shorter than its declared length");
 }
 
-export function missingField(message: string, names: readonly string[], seen: number): ProtocolError {
-  const missing = names.filter((_, i) => (seen & (1 << i)) === 0);
+/** Each of the `bits` stands for the field at its place in `fields`. */
+export function missingField(message: string, fields: object, bits: number): ProtocolError {
+  const missing = Object.keys(fields).filter((_, i) => (bits & (2 ** i)) !== 0);
   return new ProtocolError("InvalidMessage", `${message} has no ${missing.join(", ")}`);
 }
 

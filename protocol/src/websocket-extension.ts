@@ -1,5 +1,7 @@
 // Pulsewire's extension of the protocol over WebSocket. README.md describes it.
-import { type ClientCommand, type Command, CommandType } from "../gen/pulsar-api.ts";
+
+import * as CommandType from "../gen/command-types.ts";
+import type { ClientCommand, Command } from "../gen/pulsar-api.ts";
 import { encodeClientFrame, readUint32 } from "./frame-encoder.ts";
 
 const MARK = "pulsewire1";

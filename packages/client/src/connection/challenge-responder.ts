@@ -1,4 +1,5 @@
-import { type Command, type CommandAuthChallenge, CommandType, PROTOCOL_VERSION } from "@pulsewire/protocol";
+import { type Command, type CommandAuthChallenge, PROTOCOL_VERSION } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { ConnectionError, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { CLIENT_VERSION, credentialBytes } from "./client-identity.ts";

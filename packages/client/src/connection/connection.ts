@@ -4,7 +4,6 @@ import {
   type Command,
   type CommandConnected,
   CommandTopicMigratedResourceType,
-  CommandType,
   createBrokerFrameDecoder,
   EARLY_REQUEST_IDS,
   type ExtensionOffer,
@@ -18,6 +17,7 @@ import {
   MAX_MESSAGE_SIZE_DEFAULT,
   withoutPartition,
 } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Logger } from "@pulsewire/runtime";
 import { type Channel, type Clock, FrameJoiner, type FrameOutput, SlowTransfer } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";

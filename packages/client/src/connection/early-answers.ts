@@ -1,4 +1,5 @@
-import { type Command, CommandType, type EarlyRequest, EarlyRequests, type ExtensionOffer } from "@pulsewire/protocol";
+import { type Command, type EarlyRequest, EarlyRequests, type ExtensionOffer } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Clock } from "@pulsewire/runtime";
 import type { RequestRegistry } from "./request-registry.ts";
 

@@ -1,10 +1,5 @@
-import type {
-  BrokerCommand,
-  CommandMessage,
-  CommandSendError,
-  CommandSendReceipt,
-  CommandType,
-} from "@pulsewire/protocol";
+import type { BrokerCommand, CommandMessage, CommandSendError, CommandSendReceipt } from "@pulsewire/protocol";
+import type * as CommandType from "@pulsewire/protocol/command-types";
 import type { PulsarError } from "../errors/errors.ts";
 
 /** Why a producer or consumer is no longer attached to its broker. */

@@ -1,4 +1,5 @@
-import { type ClientCommand, CommandType, type ExtensionOffer, PROTOCOL_VERSION } from "@pulsewire/protocol";
+import { type ClientCommand, type ExtensionOffer, PROTOCOL_VERSION } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import { type Address, deferred, type Network, refreshChallenge, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, ConnectionError, type PulsarError, toPulsarError } from "../errors/errors.ts";

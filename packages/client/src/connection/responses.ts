@@ -2,10 +2,10 @@ import {
   type Command,
   CommandLookupTopicResponseLookupType,
   CommandPartitionedTopicMetadataResponseLookupType,
-  CommandType,
   type Int64,
   ServerError,
 } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import { type PulsarError, ServerResponseError } from "../errors/errors.ts";
 
 /** A command that answers a request. */

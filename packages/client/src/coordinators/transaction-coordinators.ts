@@ -1,4 +1,5 @@
-import { type ClientCommand, type Command, CommandType, TxnAction } from "@pulsewire/protocol";
+import { type ClientCommand, type Command, TxnAction } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { retrying } from "../context/retry.ts";

@@ -4,11 +4,11 @@ import {
   type CommandGetTopicsOfNamespaceResponse,
   type CommandLookupTopicResponse,
   CommandLookupTopicResponseLookupType,
-  CommandType,
   type ExtensionOffer,
   TopicName,
   withoutPartition,
 } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { ClientTlsOptions, Clock } from "@pulsewire/runtime";
 import { canAskWithoutCreating } from "../connection/broker-abilities.ts";
 import type { Connection } from "../connection/connection.ts";

@@ -1,10 +1,5 @@
-import {
-  type CommandSendReceipt,
-  CommandType,
-  ProducerAccessMode,
-  type SchemaType,
-  ServerError,
-} from "@pulsewire/protocol";
+import { type CommandSendReceipt, ProducerAccessMode, type SchemaType, ServerError } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Connection } from "../connection/connection.ts";
 import { connectionLost, PulsarError, toPulsarError } from "../errors/errors.ts";
 

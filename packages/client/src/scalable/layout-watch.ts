@@ -1,4 +1,5 @@
-import { type CommandScalableTopicUpdate, CommandType, type TopicName } from "@pulsewire/protocol";
+import type { CommandScalableTopicUpdate, TopicName } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import { type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../connection/handlers.ts";

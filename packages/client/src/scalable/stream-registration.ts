@@ -1,9 +1,5 @@
-import {
-  CommandType,
-  type ScalableConsumerAssignment,
-  ScalableConsumerType,
-  type TopicName,
-} from "@pulsewire/protocol";
+import { type ScalableConsumerAssignment, ScalableConsumerType, type TopicName } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../connection/handlers.ts";

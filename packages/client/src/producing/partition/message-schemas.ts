@@ -1,4 +1,4 @@
-import { CommandType } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Connection } from "../../connection/connection.ts";
 import { PulsarError } from "../../errors/errors.ts";
 import type { ProducerMessage } from "../../messages/producer-message.ts";

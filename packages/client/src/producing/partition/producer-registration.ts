@@ -2,9 +2,9 @@ import {
   type Command,
   type CommandProducer,
   type CommandProducerSuccess,
-  CommandType,
   ProducerAccessMode,
 } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Logger } from "@pulsewire/runtime";
 import { deferred, type Timer } from "@pulsewire/runtime";
 import { canFence, isPulsar2 } from "../../connection/broker-abilities.ts";

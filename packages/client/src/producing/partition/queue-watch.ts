@@ -1,4 +1,5 @@
-import { type CommandProducer, CommandType, ProducerAccessMode } from "@pulsewire/protocol";
+import { type CommandProducer, ProducerAccessMode } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Timer } from "@pulsewire/runtime";
 import type { Connection } from "../../connection/connection.ts";
 import type { ClientContext } from "../../context/client-context.ts";

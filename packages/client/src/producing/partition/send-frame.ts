@@ -1,4 +1,5 @@
-import { CommandType, CompressionType, type MessageFrameWriter, type MessageMetadata } from "@pulsewire/protocol";
+import { CompressionType, type MessageFrameWriter, type MessageMetadata } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Clock, CompressionName } from "@pulsewire/runtime";
 import type { Seal, Sealer } from "../../crypto/entry-encryptor.ts";
 import { keyBytes, type ProducerMessage, type VersionedMessage, wireKey } from "../../messages/producer-message.ts";

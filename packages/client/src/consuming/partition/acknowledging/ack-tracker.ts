@@ -1,4 +1,5 @@
-import { type Bits64, type CommandAck, CommandAckAckType, CommandType, type MessageIdData } from "@pulsewire/protocol";
+import { type Bits64, type CommandAck, CommandAckAckType, type MessageIdData } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import { ConnectionError, connectionLost, consumerClosed, PulsarError } from "../../../errors/errors.ts";

@@ -1,4 +1,5 @@
-import { type CommandMessage, CommandType, type MessageIdData, TopicName } from "@pulsewire/protocol";
+import { type CommandMessage, type MessageIdData, TopicName } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { ackTimeoutMsOf, negativeAckDelayMs } from "../../options/redelivery-backoff.ts";
 import { isShared } from "../../options/subscription-type.ts";

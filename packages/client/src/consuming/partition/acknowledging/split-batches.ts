@@ -1,4 +1,5 @@
-import { CommandType, encodeName, PENDING_ACK_SUFFIX } from "@pulsewire/protocol";
+import { encodeName, PENDING_ACK_SUFFIX } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import { warnAloud } from "@pulsewire/runtime";
 import { canAskWithoutCreating, isPulsar2, storesBatchIndexes } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";

@@ -1,4 +1,5 @@
-import { CommandAckAckType, type CommandMessage, CommandType } from "@pulsewire/protocol";
+import { CommandAckAckType, type CommandMessage } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { OpenChunks } from "../acknowledging/open-chunks.ts";
 import type { Redelivery } from "../acknowledging/redelivery.ts";
 import { BrokenEntryError } from "../entries/entry-reader.ts";

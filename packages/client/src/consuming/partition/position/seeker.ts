@@ -1,4 +1,5 @@
-import { type ClientCommand, CommandType, type MessageIdData } from "@pulsewire/protocol";
+import type { ClientCommand, MessageIdData } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Connection } from "../../../connection/connection.ts";
 import type { Detachment } from "../../../connection/handlers.ts";
 import type { Attachment } from "../../../context/attachment.ts";

@@ -3,9 +3,9 @@ import {
   type Command,
   CommandAckAckType,
   type CommandSubscribe,
-  CommandType,
   type MessageIdData,
 } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Logger } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ConsumerHandler } from "../../../connection/handlers.ts";

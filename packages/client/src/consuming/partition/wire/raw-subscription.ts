@@ -2,9 +2,9 @@ import {
   CommandAckAckType,
   CommandSubscribeInitialPosition,
   CommandSubscribeSubType,
-  CommandType,
   EARLIEST,
 } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ConsumerHandler } from "../../../connection/handlers.ts";
 import type { ClientContext } from "../../../context/client-context.ts";

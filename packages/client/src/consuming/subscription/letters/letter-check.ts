@@ -1,6 +1,7 @@
 // Finds out whether a client can store letters in a topic, without creating the topic, a schema or a durable subscription.
 
-import { CommandType, type TopicName, withoutPartition } from "@pulsewire/protocol";
+import { type TopicName, withoutPartition } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import { canAskWithoutCreating } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ClientContext } from "../../../context/client-context.ts";

@@ -1,4 +1,4 @@
-import { CommandType } from "@pulsewire/protocol";
+import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Timer } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../../../connection/handlers.ts";
