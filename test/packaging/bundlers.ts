@@ -4,14 +4,19 @@ import type { Cluster } from "@pulsewire/server";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
 import { expect, it } from "vitest";
-import { pageBytes } from "../bench/everyday/page-size.ts";
+import { type Bundler, type PageName, pageBytes } from "../bench/everyday/page-size.ts";
 import { launchChromium } from "../browser/chromium.ts";
 import { outputOf } from "../interop/process.ts";
 import { forSuite } from "../suite.ts";
 import { fetchPackages, project } from "./kit.ts";
 
-/** 3 % above the size of 0.2.0. This limit may only go down. */
-const BUNDLE_BYTES_MAX = 192 * 1024;
+/** The gzipped KB that a page may download until its first message. These limits may only go down. */
+const SIZE_LIMITS: readonly [PageName, Bundler, number][] = [
+  ["PulsarClient with jsonSchema", "esbuild", 192],
+  ["watch$", "Vite", 110],
+  ["watch$ with jsonSchema", "Vite", 145],
+  ["send$", "Vite", 85],
+];
 
 const PAGE = `import { PulsarClient } from "@pulsewire/client";
 import { messages$, acknowledging } from "@pulsewire/client/rxjs";
@@ -25,10 +30,6 @@ globalThis.produceAndConsume = async (serviceUrl, topic) => {
   await client.close();
   return text;
 };
-`;
-
-const TYPED = `import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
-Object.assign(globalThis, { defineTopic, jsonSchema, PulsarClient });
 `;
 
 const folder = join(project, "page");
@@ -105,9 +106,8 @@ export function testBundler(bundler: keyof typeof BUNDLERS, cluster: () => Clust
   });
 }
 
-export function testPageSize(): void {
-  it(`a browser bundle with a typed topic is at most ${BUNDLE_BYTES_MAX / 1024} KB gzipped`, async () => {
-    mkdirSync(folder, { recursive: true });
-    expect(await pageBytes(folder, TYPED)).toBeLessThanOrEqual(BUNDLE_BYTES_MAX);
+export function testPageSize(cluster: () => Cluster): void {
+  it.each(SIZE_LIMITS)("a page with %s, bundled by %s, downloads at most %i KB", async (page, bundler, limit) => {
+    expect(await pageBytes(project, page, bundler, cluster().webSocketUrl)).toBeLessThanOrEqual(limit * 1024);
   });
 }

@@ -53,10 +53,8 @@ describe("installed with scripts disabled", () => {
     testLazyLoading();
     describe("errors", () => testErrors(cluster));
     describe("runtimes", () => testRuntimes(cluster));
-    describe("esbuild", () => {
-      testBundler("esbuild", cluster);
-      testPageSize();
-    });
+    describe("esbuild", () => testBundler("esbuild", cluster));
+    describe("page sizes", () => testPageSize(cluster));
     testApplications(() => project, "@pulsewire/");
   });
 

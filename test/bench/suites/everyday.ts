@@ -2,7 +2,7 @@ import type { Context, Suite } from "../context.ts";
 import { entrantsOf, prepareTools } from "../everyday/entrants.ts";
 import { startInstalled } from "../everyday/installation.ts";
 import { type Entrant, measure, type Plan } from "../everyday/measure.ts";
-import { pageBytes, READING_PAGES } from "../everyday/page-size.ts";
+import { type PageName, pageBytes } from "../everyday/page-size.ts";
 import { TICK_MS } from "../everyday/pauses.ts";
 import { figuresOf } from "../everyday/report.ts";
 import { countOf, ROWS, type RowName } from "../everyday/rows.ts";
@@ -13,6 +13,13 @@ import { type BenchServer, realMissing, startReal } from "../servers.ts";
 const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 } };
 const REAL_PLAN: Plan = { messages: 40_000, rounds: 5, warmUp: { rounds: 3, ms: 0 } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
+/** In KB. */
+const PAGE_TARGETS: readonly [PageName, number][] = [
+  ["watch$", 90],
+  ["watch$ with jsonSchema", 120],
+  ["send$", 70],
+  ["PulsarClient with jsonSchema", 192],
+];
 
 function chosen<T extends RowName>(names: readonly T[], { everyday: { rows } }: Context): T[] {
   const found = names.filter((name) => rows?.test(name) ?? true);
@@ -41,18 +48,18 @@ async function onOurServer(context: Context): Promise<Findings> {
   const tools = await prepareTools(names, remarks);
   return withStages(context, startInstalled, async (stages) => {
     const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), PLAN, context);
-    for (const { side, installation } of stages) {
-      if (side !== "now") continue;
-      for (const [what, script] of Object.entries(READING_PAGES)) {
-        const value = (await pageBytes(installation.folder, script)) / 1024;
+    for (const { side, installation, server } of stages) {
+      if (side !== "now" || server.webSocketUrl === undefined) continue;
+      for (const [what, target] of PAGE_TARGETS) {
+        const value = (await pageBytes(installation.folder, what, "Vite", server.webSocketUrl)) / 1024;
         figures.push({
-          section: "Size of a page, gzipped",
+          section: "Size of a page until its first message, gzipped",
           what,
           who: OURS,
           value,
           unit: "KB",
           more: false,
-          target: 70,
+          target,
           required: false,
         });
       }
