@@ -31,6 +31,7 @@ import { FirstContact } from "../lookup/first-contact.ts";
 import { ServiceLookup } from "../lookup/service-lookup.ts";
 import { FailureLog } from "../observability/failure-log.ts";
 import { Stalls } from "../observability/stalls.ts";
+import { observeClient } from "../observability/test-observer.ts";
 import { isStrayArgument } from "../options/check-options.ts";
 import { checkTls } from "../options/check-tls.ts";
 import { Warnings } from "../options/warnings.ts";
@@ -131,7 +132,7 @@ export class ClientCore {
     });
     let nextId = 0;
     this.context = {
-      observer: runtime.observeCalls?.(owner),
+      observer: observeClient(runtime, owner),
       runtime,
       logger: o.logger,
       warnings: new Warnings(o.logger),
@@ -164,7 +165,6 @@ export class ClientCore {
       () => this.#flush(),
       () => owner.reconnect(),
     );
-    runtime.observeClient?.(owner);
   }
 
   get runtime(): ClientRuntime {

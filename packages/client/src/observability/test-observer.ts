@@ -1,4 +1,14 @@
-import type { ClientRuntime, UnsettledMessage } from "@pulsewire/runtime";
+// Shows clients and consumers to test clusters, through the optional members of the runtime.
+import type { ClientObserver, ClientRuntime, UnsettledMessage } from "@pulsewire/runtime";
+
+type ObservedClient = Parameters<NonNullable<ClientRuntime["observeClient"]>>[0];
+
+/** Shows a new client to `explore`, and returns the observer of its calls. Returns `undefined` outside `explore`. */
+export function observeClient(runtime: ClientRuntime, client: ObservedClient): ClientObserver | undefined {
+  const observer = runtime.observeCalls?.(client);
+  runtime.observeClient?.(client);
+  return observer;
+}
 
 /** What a test cluster asks a consumer or reader. */
 interface ObservedConsumer {
