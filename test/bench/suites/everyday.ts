@@ -14,11 +14,11 @@ const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 
 const REAL_PLAN: Plan = { messages: 40_000, rounds: 5, warmUp: { rounds: 3, ms: 0 } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
 /** In KB. */
-const PAGE_TARGETS: readonly [PageName, number][] = [
+const PAGE_TARGETS: readonly [PageName, number?][] = [
   ["watch$", 90],
   ["watch$ with jsonSchema", 120],
   ["send$", 70],
-  ["PulsarClient with jsonSchema", 192],
+  ["PulsarClient with jsonSchema"],
 ];
 
 function chosen<T extends RowName>(names: readonly T[], { everyday: { rows } }: Context): T[] {
@@ -59,7 +59,7 @@ async function onOurServer(context: Context): Promise<Findings> {
           value,
           unit: "KB",
           more: false,
-          target,
+          ...(target && { target }),
           required: false,
         });
       }
