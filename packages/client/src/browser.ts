@@ -1,5 +1,5 @@
 import { createWebRuntime } from "@pulsewire/runtime/web";
-import { CoreClient } from "./client.ts";
+import { FullClient } from "./client.ts";
 import type { PulsarClientOptions } from "./core/client-options.ts";
 import { withoutClient } from "./options/warnings.ts";
 
@@ -13,7 +13,7 @@ export * from "./public-names.ts";
  * await using producer = await client.createProducer({ topic: "greetings" });
  * await producer.send("hello");
  */
-export class PulsarClient extends CoreClient {
+export class PulsarClient extends FullClient {
   /** Creates a client, which connects on first use. Throws a `PulsarError` for an invalid option. */
   constructor(options: PulsarClientOptions, ...surplus: unknown[]) {
     super(options, options?.runtime ?? createWebRuntime());

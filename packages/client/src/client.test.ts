@@ -1,7 +1,7 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { type Address, type Network, NetworkError } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
-import { CoreClient } from "./client.ts";
+import { FullClient } from "./client.ts";
 import { MessageId } from "./messages/message-id.ts";
 import { raise } from "./testing/consumer-fixture.ts";
 import { isSettled, memoryRuntime, outcome, startFixture } from "./testing/fixture.ts";
@@ -15,7 +15,7 @@ describe("a client", () => {
     ["listenerName", { listenerName: "" }],
   ])("rejects an invalid option and names it: %s", (name, options) => {
     const { runtime } = memoryRuntime();
-    const make = (): CoreClient => new CoreClient({ serviceUrl: "pulsar://a", ...options }, runtime);
+    const make = (): FullClient => new FullClient({ serviceUrl: "pulsar://a", ...options }, runtime);
     expect(make).toThrow(`InvalidConfiguration: ${name}`);
   });
 
@@ -116,7 +116,7 @@ describe("a client", () => {
     const unhandled: unknown[] = [];
     const note = (error: unknown): void => void unhandled.push(error);
     globalThis.process.on("unhandledRejection", note);
-    const client = new CoreClient({ serviceUrl: "pulsar://dead", operationTimeoutMs: 1000 }, runtime);
+    const client = new FullClient({ serviceUrl: "pulsar://dead", operationTimeoutMs: 1000 }, runtime);
     const result = outcome(client.createProducer({ topic: "t" }));
     await clock.advance(5000);
     expect(await result).toBe("ConnectFailed");
@@ -137,9 +137,9 @@ describe("a client", () => {
 });
 
 describe("creating a client", () => {
-  const make = (options: object): CoreClient => {
+  const make = (options: object): FullClient => {
     const { runtime } = memoryRuntime();
-    return new CoreClient({ serviceUrl: "pulsar://a", ...options }, runtime);
+    return new FullClient({ serviceUrl: "pulsar://a", ...options }, runtime);
   };
 
   it("rejects an unknown option and suggests the closest one", () => {
@@ -174,7 +174,7 @@ it.each([
   const texts: string[] = [];
   const ignore = (): void => undefined;
   const logger = { debug: ignore, info: ignore, error: ignore, warn: (text: string) => void texts.push(text) };
-  new CoreClient({ serviceUrl, tls: { verifyHostname: false }, logger }, runtime);
+  new FullClient({ serviceUrl, tls: { verifyHostname: false }, logger }, runtime);
   expect(texts).toEqual(Array(warnings).fill("the option tls has no effect with pulsar:// URLs"));
 });
 
@@ -187,8 +187,8 @@ it("a client with an SNI proxy connects to the proxy with the broker's name", as
   };
   const options = { serviceUrl: "pulsar+ssl://broker-1", proxyServiceUrl: "pulsar+ssl://proxy:4443" };
   const ports: Network = Object.assign(Object.create(network), { connect });
-  const client = new CoreClient(options, { ...runtime, network: ports });
+  const client = new FullClient(options, { ...runtime, network: ports });
   expect(await outcome(client.createProducer({ topic: "t" }))).toBe("TlsFailed");
   expect(asked).toEqual([{ transport: "tls", host: "proxy", port: 4443, tls: { serverName: "broker-1" } }]);
-  expect(() => new CoreClient({ ...options, proxyServiceUrl: "http://proxy" }, runtime)).toThrow("proxyServiceUrl");
+  expect(() => new FullClient({ ...options, proxyServiceUrl: "http://proxy" }, runtime)).toThrow("proxyServiceUrl");
 });

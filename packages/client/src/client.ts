@@ -28,9 +28,9 @@ import type { TableViewOptions } from "./table-view/table-view-options.ts";
 import type { Transaction, TransactionOptions } from "./transactions/transaction.ts";
 
 /** The implementation of `PulsarClient` for all platforms: a core with all calls as methods. */
-export class CoreClient implements AsyncDisposable {
+export class FullClient implements AsyncDisposable {
   static {
-    keepUnwrapped(CoreClient);
+    keepUnwrapped(FullClient);
   }
 
   readonly #core: ClientCore;

@@ -6,7 +6,7 @@ import { TopicsPattern } from "./consuming/options/topics-pattern.ts";
 import type { ProducerMessage } from "./messages/producer-message.ts";
 import { SEALER, type SealedMessage } from "./producing/partition/send-frame.ts";
 
-export { CoreClient } from "./client.ts";
+export { FullClient } from "./client.ts";
 export { toPulsarError } from "./errors/errors.ts";
 export { messageIdOf } from "./messages/message-id.ts";
 

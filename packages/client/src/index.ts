@@ -6,7 +6,7 @@
 
 import { sharedRuntime } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
-import { CoreClient } from "./client.ts";
+import { FullClient } from "./client.ts";
 import type { CloseOptions, CloseResult, DrainOptions } from "./consuming/options/close-options.ts";
 import type { Consumer } from "./consuming/options/consumer.ts";
 import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
@@ -151,7 +151,7 @@ export const PulsarClient: {
   new (options: PulsarClientOptions): PulsarClient;
   /** The prototype of all clients, so that tests can mock their methods. */
   readonly prototype: PulsarClient;
-} = class extends CoreClient {
+} = class extends FullClient {
   constructor(options: PulsarClientOptions, ...surplus: unknown[]) {
     super(options, options?.runtime ?? sharedRuntime(options?.serviceUrl) ?? createNodeClientRuntime());
     withoutClient.surplus("new PulsarClient", surplus, "put all options into one object");

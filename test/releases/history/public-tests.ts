@@ -31,8 +31,8 @@ export function preparePublicTests(release: string, folder: string): string[] {
     const main = `@pulsewire/${owner}`;
     const entry = entries.includes(`${main}/${part}`) ? `${main}/${part}` : main;
     // The public class takes the runtime as an option.
-    if (name === "CoreClient") {
-      return `import { PulsarClient as Public } from "${main}"; class CoreClient extends Public { constructor(options, runtime) { super(options && { runtime, ...options }); } }`;
+    if (name === "CoreClient" || name === "FullClient") {
+      return `import { PulsarClient as Public } from "${main}"; class ${name} extends Public { constructor(options, runtime) { super(options && { runtime, ...options }); } }`;
     }
     return exported.has(`${entry} ${name.split(" ")[0]}`) ? `import { ${name} } from "${entry}";` : undefined;
   };

@@ -3,7 +3,7 @@ import { CommandType, ServerError } from "@pulsewire/protocol";
 import { type ClientRuntime, deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { CoreAdmin } from "../admin/core-admin.ts";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import { fixedKeys } from "../crypto/crypto-key-reader.ts";
 import { controlledClusterFailover } from "../failover/controlled-cluster-failover.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
@@ -68,7 +68,7 @@ describe("a token", () => {
     const broker = await FakeBroker.start(network);
     const authentication = tokenFileAuthentication("/token");
     const readTextFile = async (): Promise<string> => tokens.shift() ?? "";
-    const client = new CoreClient({ serviceUrl: broker.url, authentication }, { ...runtime, readTextFile });
+    const client = new FullClient({ serviceUrl: broker.url, authentication }, { ...runtime, readTextFile });
     await client.createProducer({ topic: "t" });
     broker.connection.drop();
     await clock.advance(1000);
@@ -396,7 +396,7 @@ describe("an error contains no secret", () => {
 it("creating a client rejects an invalid authentication option", () => {
   const { runtime } = memoryRuntime();
   const authentication = { token: "x" } as unknown as Authentication;
-  expect(() => new CoreClient({ serviceUrl: "pulsar://b", authentication }, runtime)).toThrow("tokenAuthentication");
+  expect(() => new FullClient({ serviceUrl: "pulsar://b", authentication }, runtime)).toThrow("tokenAuthentication");
 });
 
 describe("a rejected token", () => {
@@ -422,7 +422,7 @@ describe("a rejected token", () => {
     const { runtime, forms, advance, url } = await startIssuer();
     const broker = await FakeBroker.start(runtime.network);
     const authentication = oauth2Authentication({ issuerUrl: url, credentials });
-    const client = new CoreClient({ serviceUrl: broker.url, authentication, maxBackoffIntervalMs: 500 }, runtime);
+    const client = new FullClient({ serviceUrl: broker.url, authentication, maxBackoffIntervalMs: 500 }, runtime);
     await client.createProducer({ topic: "t" });
     acceptOnly(broker, (token) => token === "t9");
     broker.connection.drop();

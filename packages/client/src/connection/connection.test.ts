@@ -2,7 +2,7 @@ import { CommandType, ServerError } from "@pulsewire/protocol";
 import { type Channel, ERRORS_ONLY, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { type BoundAuthentication, tokenAuthentication } from "../auth/authentication.ts";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { outcome, startFixture } from "../testing/fixture.ts";
 import { Connection } from "./connection.ts";
@@ -121,13 +121,13 @@ describe("a connection", () => {
 
   it("is opened to the next host if the first one is unreachable", async () => {
     const { broker, runtime } = await startFixture();
-    const client = new CoreClient({ serviceUrl: `pulsar://dead:6650,${broker.url.slice(9)}` }, runtime);
+    const client = new FullClient({ serviceUrl: `pulsar://dead:6650,${broker.url.slice(9)}` }, runtime);
     expect(await outcome(client.createProducer({ topic: "t" }))).toBe("resolved");
   });
 
   it("fails with the last error when the operation times out", async () => {
     const { runtime, clock } = await startFixture();
-    const client = new CoreClient({ serviceUrl: "pulsar://dead:6650", operationTimeoutMs: 3000 }, runtime);
+    const client = new FullClient({ serviceUrl: "pulsar://dead:6650", operationTimeoutMs: 3000 }, runtime);
     const result = outcome(client.subscribe({ topic: "t", subscription: "s" }));
     await clock.advance(5000);
     expect(await result).toBe("ConnectFailed");

@@ -1,7 +1,7 @@
 import { createMemoryNetwork, NetworkError } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { PulsarAdmin } from "../admin/index.ts";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { startFixture } from "../testing/fixture.ts";
 
@@ -46,7 +46,7 @@ describe("a URL with several hosts", () => {
     const { network, clock, runtime } = await startFixture();
     const broker = await FakeBroker.start(network, "up");
     const serviceUrl = broker.url.replace("//", "//down:1,");
-    await using client = new CoreClient({ serviceUrl }, { ...runtime, clock });
+    await using client = new FullClient({ serviceUrl }, { ...runtime, clock });
     const answers = await Promise.all(Array.from({ length: 10 }, () => client.getPartitionsForTopic("t")));
     expect(answers.flat()).toHaveLength(10);
   });

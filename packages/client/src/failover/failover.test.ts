@@ -2,7 +2,7 @@ import { CommandType } from "@pulsewire/protocol";
 import type { ManualClock, Network } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { tokenAuthentication } from "../auth/authentication.ts";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime } from "../testing/fixture.ts";
 import { autoClusterFailover } from "./auto-cluster-failover.ts";
@@ -14,14 +14,14 @@ interface World {
   network: Network;
   east: FakeBroker;
   west: FakeBroker;
-  connect(provider: ServiceUrlProvider): CoreClient;
+  connect(provider: ServiceUrlProvider): FullClient;
 }
 
 async function start(): Promise<World> {
   const { runtime, network, clock } = memoryRuntime();
   const [east, west] = [await FakeBroker.start(network, "east"), await FakeBroker.start(network, "west")];
-  const connect = (serviceUrlProvider: ServiceUrlProvider): CoreClient =>
-    new CoreClient({ serviceUrlProvider, connectionTimeoutMs: 100 }, runtime);
+  const connect = (serviceUrlProvider: ServiceUrlProvider): FullClient =>
+    new FullClient({ serviceUrlProvider, connectionTimeoutMs: 100 }, runtime);
   return { clock, network, east, west, connect };
 }
 
@@ -164,14 +164,14 @@ describe("automatic failover between clusters", () => {
     expect(() => make({ primary: "pulsar://a", secondary: ["pulsar://b"] })).toThrow("did you mean secondaries?");
     const { runtime } = memoryRuntime();
     const provider = autoClusterFailover({ primary: "pulsar://a", secondaries: ["pulsar://b"] });
-    expect(() => new CoreClient({ serviceUrl: "pulsar://a", serviceUrlProvider: provider }, runtime)).toThrow(
+    expect(() => new FullClient({ serviceUrl: "pulsar://a", serviceUrlProvider: provider }, runtime)).toThrow(
       "not both",
     );
   });
 });
 
 describe("failover by an HTTP service", () => {
-  async function named(world: World): Promise<{ client: CoreClient; say(answer: string): void; asked(): number }> {
+  async function named(world: World): Promise<{ client: FullClient; say(answer: string): void; asked(): number }> {
     let [answer, count] = ["", 0];
     const fetch = async (): Promise<Response> => {
       count++;

@@ -1,7 +1,7 @@
 import { CommandType } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { tokenAuthentication } from "../auth/authentication.ts";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import type { PulsarClientOptions } from "../core/client-options.ts";
 import { autoConsumeSchema } from "../schema/auto-schemas.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
@@ -23,7 +23,7 @@ async function start(answer: Answer = () => undefined, options: Partial<PulsarCl
     return Response.json({ partitions: 0 });
   };
   for (const host of ["web", "web2"]) await network.listenHttp({ host, port: 8080 }, { fetch: serve });
-  const client = new CoreClient({ serviceUrl: "http://web", operationTimeoutMs: 2000, ...options }, runtime);
+  const client = new FullClient({ serviceUrl: "http://web", operationTimeoutMs: 2000, ...options }, runtime);
   return { client, broker, asked, clock, network, runtime };
 }
 
@@ -110,7 +110,7 @@ describe("a client with an HTTP service URL", () => {
         fetch: async (r) => Response.json(r.url.includes("/lookup") ? { brokerUrl: "pulsar://b" } : { partitions: 0 }),
       },
     );
-    const client = new CoreClient({ serviceUrl: "https://web" }, runtime);
+    const client = new FullClient({ serviceUrl: "https://web" }, runtime);
     await expect(client.createProducer({ topic: "t" })).rejects.toThrow("returned no broker with an address for TLS");
   });
 

@@ -1,6 +1,6 @@
 import { CommandType, CommandLookupTopicResponseLookupType as LookupType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";
 
@@ -103,7 +103,7 @@ describe("a lookup", () => {
         },
       },
     );
-    const client = new CoreClient({ serviceUrl: "ws://gateway" }, runtime);
+    const client = new FullClient({ serviceUrl: "ws://gateway" }, runtime);
     const producer = await client.createProducer({ topic: "t", batchingEnabled: false });
     expect((await producer.send("x")).entryId).toBe(0);
     expect(inside.of(CommandType.CONNECT).map((c) => c.proxyToBrokerUrl)).toEqual([undefined, inside.url.slice(9)]);

@@ -1,6 +1,6 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime, outcome } from "../testing/fixture.ts";
 
@@ -17,7 +17,7 @@ it.each([
       if (error !== undefined) connection.send({ type: CommandType.ERROR, body: { requestId, error, message: "no" } });
       return true;
     });
-    const client = new CoreClient({ serviceUrl: healthy.url.replace("pulsar://", `${sick.url},`) }, runtime);
+    const client = new FullClient({ serviceUrl: healthy.url.replace("pulsar://", `${sick.url},`) }, runtime);
     const first = outcome(client.send("first", "m"));
     await clock.advance(3200);
     expect(await first).toBe("resolved");
@@ -34,7 +34,7 @@ it.each([429, 500, 503])("leaves a web service that answers lookups with status 
     asked.push(new URL(url).hostname);
     return url.includes("sick") ? Response.json({ reason: "no" }, { status }) : Response.json({ partitions: 0 });
   };
-  const client = new CoreClient(
+  const client = new FullClient(
     { serviceUrl: "http://sick:1,healthy:1" },
     { ...runtime, network: { ...network, fetch } },
   );
@@ -54,7 +54,7 @@ it("stays with a host that refuses a lookup once, as during an unload", async ()
     connection.send({ type: CommandType.ERROR, body: { requestId, error: ServerError.ServiceNotReady, message: "" } });
     return true;
   });
-  const client = new CoreClient({ serviceUrl: second.url.replace("pulsar://", `${first.url},`) }, runtime);
+  const client = new FullClient({ serviceUrl: second.url.replace("pulsar://", `${first.url},`) }, runtime);
   const sending = outcome(client.send("t", "m"));
   await clock.advance(200);
   expect([await sending, second.connections]).toEqual(["resolved", []]);

@@ -1,7 +1,7 @@
 import type { LoggerService } from "@nestjs/common";
 import type { ClientRuntime, Clock } from "@pulsewire/runtime";
 import { distinctUntilChanged, type Observable, ReplaySubject } from "rxjs";
-import type { CoreClient } from "../client.ts";
+import type { FullClient } from "../client.ts";
 import type { CloseOptions } from "../consuming/options/close-options.ts";
 import type { ClientHealth } from "../core/client-health.ts";
 import { type PulsarClientOptions, resolveClientOptions } from "../core/client-options.ts";
@@ -76,7 +76,7 @@ export class Connection {
 
   /** The clock and the random numbers of the client, which a test cluster can replace. */
   get runtime(): ClientRuntime {
-    return (this.open() as CoreClient).runtime;
+    return (this.open() as FullClient).runtime;
   }
 
   /** The clock of the client, if one is open. */
@@ -92,7 +92,7 @@ export class Connection {
   open(): PulsarClient {
     this.#client ??= isClient(this.#given) ? this.#given : this.#create(this.#given);
     this.#latest = this.#client;
-    this.log.start((this.#client as CoreClient).runtime.clock);
+    this.log.start((this.#client as FullClient).runtime.clock);
     return this.#client;
   }
 

@@ -1,7 +1,7 @@
 import { CommandAckAckType, CommandType, type ScalableTopicDAG, ServerError } from "@pulsewire/protocol";
 import { drainMicrotasks } from "@pulsewire/runtime/node";
 import { describe, expect, it, vi } from "vitest";
-import type { CoreClient } from "../client.ts";
+import type { FullClient } from "../client.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
@@ -17,7 +17,7 @@ const WHOLE = layout(0, [0, 0, 0xffff]);
 /** The layout after a split, when the sealed segment has been deleted. */
 const PRUNED = layout(2, [1, 0, 0x7fff], [2, 0x8000, 0xffff]);
 
-type Subscribe = (client: CoreClient) => Promise<Consumer | Reader>;
+type Subscribe = (client: FullClient) => Promise<Consumer | Reader>;
 const KINDS: [string, Subscribe][] = [
   ["Shared consumer", (client) => client.subscribe({ topic: TOPIC, subscription: "s", type: "Shared" })],
   ["Key_Shared consumer", (client) => client.subscribe({ topic: TOPIC, subscription: "s", type: "Key_Shared" })],

@@ -6,7 +6,7 @@ import {
   type MemoryNetwork,
 } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import type { PulsarClientOptions } from "../core/client-options.ts";
 import type { PulsarError } from "../errors/errors.ts";
 import { FakeBroker } from "./fake-broker.ts";
@@ -16,7 +16,7 @@ export interface Fixture {
   network: MemoryNetwork;
   runtime: ClientRuntime;
   broker: FakeBroker;
-  client: CoreClient;
+  client: FullClient;
   /** Resolves once all work is done that does not need time to pass. */
   settle(): Promise<void>;
 }
@@ -46,7 +46,7 @@ export function memoryRuntime(): { clock: ManualClock; network: MemoryNetwork; r
 export async function startFixture(options: Partial<PulsarClientOptions> = {}): Promise<Fixture> {
   const { clock, network, runtime } = memoryRuntime();
   const broker = await FakeBroker.start(network);
-  const client = new CoreClient({ serviceUrl: broker.url, ...options }, runtime);
+  const client = new FullClient({ serviceUrl: broker.url, ...options }, runtime);
   const settle = async (): Promise<void> => {
     for (let i = 0; i < 5; i++) await clock.settle();
   };

@@ -1,6 +1,6 @@
 import { CommandType } from "@pulsewire/protocol";
 import { type ConnectOptions, type ManualClock, type Network, NetworkError } from "@pulsewire/runtime";
-import { CoreClient } from "../client.ts";
+import { FullClient } from "../client.ts";
 import type { PulsarClientOptions } from "../core/client-options.ts";
 import { FakeBroker } from "./fake-broker.ts";
 import { memoryRuntime, outcome } from "./fixture.ts";
@@ -14,7 +14,7 @@ export type Outage = "refused" | "reset" | "silent" | "dropped" | "hanging up";
 export interface OutageFixture {
   readonly clock: ManualClock;
   readonly broker: FakeBroker;
-  readonly client: CoreClient;
+  readonly client: FullClient;
   /** The number of connections and HTTP requests to each host, since the last outage began. */
   readonly dials: Map<string, number>;
   /** Starts an outage of one host, or of all. */
@@ -74,7 +74,7 @@ export async function startOutageFixture(options: PulsarClientOptions = {}): Pro
   return {
     clock,
     broker,
-    client: new CoreClient({ serviceUrl: broker.url, logger: SILENT, ...options }, { ...runtime, network }),
+    client: new FullClient({ serviceUrl: broker.url, logger: SILENT, ...options }, { ...runtime, network }),
     dials,
     fail(outage, host) {
       current = { outage, host };

@@ -3,7 +3,7 @@ import { CommandType } from "@pulsewire/protocol";
 import { deferred } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
 import { describe, expect, it } from "vitest";
-import { CoreClient } from "../../client.ts";
+import { FullClient } from "../../client.ts";
 import type { Message } from "../../messages/message.ts";
 import { acknowledging, mergeMapByKey, messages$ } from "../../rxjs/index.ts";
 import { acks, redelivered, start } from "../../testing/consumer-fixture.ts";
@@ -16,7 +16,7 @@ const { clock: nodeClock } = createNodeClientRuntime();
 const OPTIONS = { topic: "t", subscription: "s" };
 
 async function consume(
-  client: CoreClient,
+  client: FullClient,
   way: (typeof WAYS)[number],
   handle: (m: Message, c: Consumer) => Promise<void>,
 ) {
@@ -38,7 +38,7 @@ describe.each(WAYS)("the application's code in %s", (way) => {
   it("runs in the async context in which it was started", async () => {
     const { clock, network, runtime } = memoryRuntime();
     const broker = await FakeBroker.start(network);
-    const client = new CoreClient({ serviceUrl: broker.url }, { ...createNodeClientRuntime(), ...runtime });
+    const client = new FullClient({ serviceUrl: broker.url }, { ...createNodeClientRuntime(), ...runtime });
     const storage = new AsyncLocalStorage<string>();
     const seen: unknown[] = [];
     await storage.run("request", () => client.createProducer({ topic: "t" }));
@@ -66,7 +66,7 @@ describe.each(WAYS)("the application's code in %s", (way) => {
           callback();
         }),
     });
-    const client = new CoreClient({ serviceUrl: broker.url }, { ...runtime, clock: busy });
+    const client = new FullClient({ serviceUrl: broker.url }, { ...runtime, clock: busy });
     const callsByTurn = new Map<number, number>();
     const done = deferred<void>();
     await consume(client, way, async () => {
@@ -81,7 +81,7 @@ describe.each(WAYS)("the application's code in %s", (way) => {
 });
 
 describe.each(["run", "listener"] as const)("a handler of %s", (way) => {
-  it.each<[string, (consumer: Consumer, client: CoreClient) => Promise<unknown>]>([
+  it.each<[string, (consumer: Consumer, client: FullClient) => Promise<unknown>]>([
     ["close", (consumer) => consumer.close()],
     ["close({ drain: true })", (consumer) => consumer.close({ drain: true })],
     ["unsubscribe", (consumer) => consumer.unsubscribe()],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { CoreClient } from "../../client.ts";
+import { FullClient } from "../../client.ts";
 import { outcome, startFixture } from "../../testing/fixture.ts";
 
 describe("the options of a producer", () => {
@@ -16,7 +16,7 @@ describe("the options of a producer", () => {
     ["blockIfQueueFull", { blockIfQueueFull: "yes" as never }],
   ])("are rejected with an error that names the option: %s", async (name, options) => {
     const { runtime } = await startFixture();
-    const client = new CoreClient({ serviceUrl: "pulsar://nowhere" }, runtime);
+    const client = new FullClient({ serviceUrl: "pulsar://nowhere" }, runtime);
     const error = await client.createProducer({ topic: "t", ...options }).catch((e) => e);
     expect(error.message).toContain(`InvalidConfiguration: ${name}`);
   });

@@ -8,7 +8,7 @@ import type {
   MessageId,
   Reader,
 } from "@pulsewire/client";
-import { type CoreClient, messageIdOf, toPulsarError, topicsWhere } from "@pulsewire/client/embedded";
+import { type FullClient, messageIdOf, toPulsarError, topicsWhere } from "@pulsewire/client/embedded";
 import { EARLIEST, LATEST, ProtocolError } from "@pulsewire/protocol";
 import { deadLetterTopic } from "@pulsewire/protocol/letters";
 import { compileTopicPattern } from "../../broker/connection/topic-pattern.ts";
@@ -55,7 +55,7 @@ export class JsonConsumer extends JsonSession {
     this.#window = new DeliveryWindow(options.broker.clock, query.positive("ackTimeoutMillis"), () => this.proceed());
   }
 
-  protected async attach(client: CoreClient): Promise<void> {
+  protected async attach(client: FullClient): Promise<void> {
     const { kind, topic, topics = [topic], query } = this.#request;
     const isPersistent = topics === "matching" || topics.every(({ persistent }) => persistent);
     const action = query.text("cryptoFailureAction");
@@ -207,7 +207,7 @@ function permitsOf(value: unknown): number {
   return Math.max(Math.trunc(Number(value)) || 0, 0);
 }
 
-async function hasSeveralPartitions(client: CoreClient, topic: string): Promise<boolean> {
+async function hasSeveralPartitions(client: FullClient, topic: string): Promise<boolean> {
   try {
     return (await client.getPartitionsForTopic(topic)).length > 1;
   } catch (error) {

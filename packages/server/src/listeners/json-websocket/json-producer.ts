@@ -1,5 +1,5 @@
 import type { Producer } from "@pulsewire/client";
-import type { CoreClient } from "@pulsewire/client/embedded";
+import type { FullClient } from "@pulsewire/client/embedded";
 import { fromAnyBase64 } from "@pulsewire/runtime";
 import { type DataKeys, dataKeysOf, encryptionOf } from "./json-encryption.ts";
 import { idText, messageOf, objectOf } from "./json-message.ts";
@@ -25,7 +25,7 @@ export class JsonProducer extends JsonSession {
     this.#dataKeys = dataKeysOf(request.query);
   }
 
-  protected async attach(client: CoreClient): Promise<void> {
+  protected async attach(client: FullClient): Promise<void> {
     const { query, topic } = this.#request;
     const producerName = query.text("producerName");
     const initialSequenceId = query.integer("initialSequenceId", -1, Number.MIN_SAFE_INTEGER);

@@ -1,5 +1,5 @@
 import type { ConnectionChange, Logger, PulsarClientOptions, PulsarError } from "@pulsewire/client";
-import { CoreClient, toPulsarError } from "@pulsewire/client/embedded";
+import { FullClient, toPulsarError } from "@pulsewire/client/embedded";
 import {
   type Channel,
   type ClientRuntime,
@@ -42,7 +42,7 @@ export abstract class JsonSession {
   readonly #clock: Clock;
   readonly #settings: Broker["settings"];
   readonly #network: SessionNetwork;
-  readonly #client: CoreClient;
+  readonly #client: FullClient;
   /** Resolves with the error that ends the session, which can occur before the WebSocket is open. */
   readonly #failure: Deferred<PulsarError> = deferred();
   #isCongested = false;
@@ -57,7 +57,7 @@ export abstract class JsonSession {
     this.#clock = broker.clock;
     this.#settings = broker.settings;
     this.#network = new SessionNetwork(broker, options);
-    this.#client = new CoreClient(
+    this.#client = new FullClient(
       {
         serviceUrl: broker.urls.serviceUrl,
         authentication: { methodName: credentials.method, authData: () => credentials.data },
@@ -119,7 +119,7 @@ export abstract class JsonSession {
     this.#client.close().then(() => limit.cancel(), ignore);
   }
 
-  protected abstract attach(client: CoreClient): Promise<void>;
+  protected abstract attach(client: FullClient): Promise<void>;
   protected abstract receive(text: string): void;
 
   /** Called when the WebSocket has become writable. */
