@@ -306,11 +306,11 @@ export class ClientCore {
   }
 
   #consumers(): SubscriptionConsumer[] {
-    return [...this.#listening, ...this.#open].filter((open) => "subscription" in open);
+    return [...this.#listening, ...this.#open].filter((open) => "stopWaitingFor" in open);
   }
 
   #producers(): TopicProducer[] {
-    return [...this.#open].filter((open) => "sends" in open);
+    return [...this.#open].filter((open) => "sendWith" in open);
   }
 
   readonly onListening = (consumer: SubscriptionConsumer, opened: Promise<void>): void => {
