@@ -13,9 +13,9 @@ import { fetchPackages, project } from "./kit.ts";
 /** The gzipped KB that a page may download until its first message. These limits may only go down. */
 const SIZE_LIMITS: readonly [PageName, Bundler, number][] = [
   ["PulsarClient with jsonSchema", "esbuild", 192],
-  ["watch$", "Vite", 110],
-  ["watch$ with jsonSchema", "Vite", 145],
-  ["send$", "Vite", 85],
+  ["watch$", "Vite", 107],
+  ["watch$ with jsonSchema", "Vite", 143],
+  ["send$", "Vite", 83],
 ];
 
 const PAGE = `import { PulsarClient } from "@pulsewire/client";
