@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { valueText } from "./json-values.ts";
+import { parseValue, valueText } from "./json-values.ts";
 
 it.each<[unknown]>([
   [[Number.NaN, Number.NEGATIVE_INFINITY]],
@@ -16,4 +16,12 @@ it("rejects a circular value", () => {
   const items: unknown[] = [];
   items.push(items);
   expect(() => valueText(items)).toThrow("circular");
+});
+
+it("keeps an integer above 2^53 exact at any offset", () => {
+  for (let offset = 0; offset < 40; offset++) {
+    const space = " ".repeat(offset);
+    expect(parseValue(`${space}9007199254740993`)).toBe(9007199254740993n);
+    expect(parseValue(`[123456789012345,${space}-9007199254740993]`)).toEqual([123456789012345, -9007199254740993n]);
+  }
 });

@@ -16,7 +16,7 @@ export function parseValue(text: string, keepsDigits = false): unknown {
   const standard = text.startsWith(PYTHON_START) ? text.replace(/NaN|-?Infinity/g, "null") : text;
   const allowsNaN = standard !== text;
   const parsed: unknown = JSON.parse(standard);
-  if (!allowsNaN && !keepsDigits && !(needsCare(parsed, 0) && /\d{16}/.test(text))) return parsed;
+  if (!allowsNaN && !keepsDigits && !(hasLongNumber(text) && needsCare(parsed, 0))) return parsed;
   const number = (digits: string, isInteger: boolean): unknown => {
     if (!isInteger) return keepsDigits ? new NumberText(digits) : Number(digits);
     const rounded = Number(digits);
@@ -25,6 +25,18 @@ export function parseValue(text: string, keepsDigits = false): unknown {
     return isDouble || Number.isSafeInteger(rounded) ? rounded : BigInt(digits);
   };
   return readJson(text, { number, prototype: Object.prototype, valuesMax: Number.POSITIVE_INFINITY, allowsNaN });
+}
+
+/** Returns whether a text has 16 digits in a row. Reads each possible row from its end, and so skips most characters. */
+function hasLongNumber(text: string): boolean {
+  for (let start = 0, at = 15; at < text.length; ) {
+    const code = text.charCodeAt(at);
+    if (code < 48 || code > 57) {
+      start = at + 1;
+      at += 16;
+    } else if (at-- === start) return true;
+  }
+  return false;
 }
 
 /** Returns the number that an integer in JSON stands for, or `undefined` if a number would lose some of its digits. */
