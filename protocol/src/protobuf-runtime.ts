@@ -104,9 +104,10 @@ export function writeInt64(w: Writer, value: number): Writer {
   return w.uint64({ low: (value - high * TWO_32) >>> 0, high: high | 0 } as never);
 }
 
-/** Returns a repeated field with one more value. */
+/** Adds a value to a repeated field. Most have one or two, and `push` would reserve room for 17. */
 export function appended<T>(values: readonly T[], value: T): readonly T[] {
   if (values === NONE) return [value];
+  if (values.length === 1) return [values[0] as T, value];
   (values as T[]).push(value);
   return values;
 }
