@@ -7,6 +7,8 @@ const ENTRIES_MAX = 100_000;
 
 /** The open messages of an entry, by their batch index. A message without a batch has the index 0. */
 interface Row extends ChunkPlace {
+  /** The rows of the same ledger, by entry. */
+  readonly ledger: Map<number, Row>;
   batchSize: number;
   readonly loans: (Loan | undefined)[];
   /** One bit for each unsettled message, 16 in each number. */
@@ -127,7 +129,8 @@ export class LoanTable {
 
   #find({ ledgerId, entryId }: ChunkPlace): Row | undefined {
     const last = this.#last;
-    return last?.entryId === entryId && last.ledgerId === ledgerId ? last : this.#ledgers.get(ledgerId)?.get(entryId);
+    if (last?.ledgerId !== ledgerId) return this.#ledgers.get(ledgerId)?.get(entryId);
+    return last.entryId === entryId ? last : last.ledger.get(entryId);
   }
 
   #open(place: AckPlace): Row {
@@ -135,8 +138,10 @@ export class LoanTable {
     let row = this.#find(place);
     if (row === undefined) {
       const { ledgerId, entryId, batchSize } = place;
-      row = { ledgerId, entryId, batchSize, loans: [undefined], bits: [0], size: 0 };
-      this.#ledgers.set(ledgerId, (this.#ledgers.get(ledgerId) ?? new Map<number, Row>()).set(entryId, row));
+      const ledger = this.#ledgers.get(ledgerId) ?? new Map<number, Row>();
+      if (ledger.size === 0) this.#ledgers.set(ledgerId, ledger);
+      row = { ledgerId, entryId, ledger, batchSize, loans: [undefined], bits: [0], size: 0 };
+      ledger.set(entryId, row);
       this.#rowCount++;
     }
     // An empty row can be that of another cluster's entry.
@@ -148,9 +153,8 @@ export class LoanTable {
 
   #closeIfEmpty(row: Row): void {
     if (row.size > 0 || row === this.#last) return;
-    const rows = this.#ledgers.get(row.ledgerId);
-    rows?.delete(row.entryId);
-    if (rows?.size === 0) this.#ledgers.delete(row.ledgerId);
+    row.ledger.delete(row.entryId);
+    if (row.ledger.size === 0) this.#ledgers.delete(row.ledgerId);
     this.#rowCount--;
   }
 }

@@ -32,12 +32,15 @@ class OpenBatch {
   readonly #expectedBytes: number;
   readonly #spares: SpareBuffers | undefined;
   #writer: BatchWriter | undefined;
-  sizeBytes = 0;
 
   constructor(send: PendingSend, expectedBytes: number, spares?: SpareBuffers) {
     this.send = send;
     this.#expectedBytes = expectedBytes;
     this.#spares = spares;
+  }
+
+  get sizeBytes(): number {
+    return this.#writer?.length ?? this.send.payload.length + sizeBound(this.send.first as ProducerMessage);
   }
 
   add(message: ProducerMessage, payload: Uint8Array, sequenceId: number): void {
@@ -47,7 +50,6 @@ class OpenBatch {
       send.single = message;
       send.payload = payload;
       send.sequenceId = sequenceId;
-      this.sizeBytes = payload.length + sizeBound(message);
     } else {
       this.#write(message, payload, sequenceId);
     }
@@ -73,7 +75,6 @@ class OpenBatch {
       send.single = undefined;
     }
     writer.append(message, payload, sequenceId);
-    this.sizeBytes = writer.length;
   }
 }
 

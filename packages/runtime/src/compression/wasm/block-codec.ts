@@ -17,6 +17,8 @@ interface BlockFormat {
 interface Compiled {
   readonly functions: Instance<keyof BlockCodec>;
   readonly memory: Uint8Array<ArrayBuffer>;
+  /** The buffer of `memory`. The constructor creates a view of it three times faster than `subarray`. */
+  readonly buffer: ArrayBuffer;
 }
 
 /** Allocating a buffer takes longer than compressing a small message, so small results share one. */
@@ -29,7 +31,7 @@ class Results {
   #buffer = this.#shared.buffer;
   #used = 0;
 
-  copy(memory: Uint8Array, length: number): Uint8Array {
+  copy({ memory, buffer }: Compiled, length: number): Uint8Array {
     if (length === 0 || length > SMALL_BYTES_MAX) return memory.slice(OUTPUT, OUTPUT + length);
     // The length is also 0 after an application has transferred the buffer to another thread.
     if (this.#used + length > this.#shared.length) {
@@ -38,7 +40,7 @@ class Results {
       this.#used = 0;
     }
     const result = new Uint8Array(this.#buffer, this.#used, length);
-    result.set(memory.subarray(OUTPUT, OUTPUT + length));
+    result.set(new Uint8Array(buffer, OUTPUT, length));
     // Align the next result, so that applications can view it as any typed array.
     this.#used += (length + 7) & ~7;
     return result;
@@ -53,7 +55,9 @@ export function blockCodecs({ name, assemble, fallback }: BlockFormat): () => Bl
   let compiled: Compiled | "unsupported" | undefined;
   const compile = (): Compiled | "unsupported" => {
     const functions = instantiate({ pages: PAGES, variables: VARIABLES, functions: assemble() });
-    return functions === undefined ? "unsupported" : { functions, memory: new Uint8Array(functions.memory.buffer) };
+    if (functions === undefined) return "unsupported";
+    const { buffer } = functions.memory;
+    return { functions, buffer, memory: new Uint8Array(buffer) };
   };
   return () => {
     const results = new Results();
@@ -62,7 +66,7 @@ export function blockCodecs({ name, assemble, fallback }: BlockFormat): () => Bl
         compiled ??= compile();
         if (compiled === "unsupported" || bytes.length > BYTES_MAX) return fallback.compress(bytes);
         compiled.memory.set(bytes, INPUT);
-        return results.copy(compiled.memory, compiled.functions.compress(bytes.length, 0));
+        return results.copy(compiled, compiled.functions.compress(bytes.length, 0));
       },
       decompress(bytes, size) {
         compiled ??= compile();
@@ -70,7 +74,7 @@ export function blockCodecs({ name, assemble, fallback }: BlockFormat): () => Bl
         if (compiled === "unsupported" || !fits) return fallback.decompress(bytes, size);
         compiled.memory.set(bytes, INPUT);
         if (compiled.functions.decompress(bytes.length, size) === 0) throw new RangeError(`corrupt ${name} block`);
-        return results.copy(compiled.memory, size);
+        return results.copy(compiled, size);
       },
     };
   };

@@ -138,11 +138,18 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   #properties: Readonly<Record<string, string>> | undefined;
 
   /** Creates a message of an entry. The message has the bytes from `start` to `end` of `entry.batch`, of which the last `size` are its payload. */
-  constructor(entry: EntryContext, batchIndex: number, start: number, end: number, size: number) {
+  constructor(
+    entry: EntryContext,
+    batchIndex: number,
+    start: number,
+    end: number,
+    size: number,
+    heldBytes: number = batchIndex < 0 ? size + labelBytesOf(entry.metadata) : end - start,
+  ) {
     this.entry = entry;
     this.batchIndex = batchIndex;
     this.size = size;
-    this.heldBytes = batchIndex < 0 ? size + labelBytesOf(entry.metadata) : end - start;
+    this.heldBytes = heldBytes;
     this.note = undefined;
     this.keepsIdentity = false;
     this.#start = start;
@@ -166,7 +173,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
    */
   renewed(): ReceivedMessage {
     if (this.keepsIdentity || this.note !== undefined) return this;
-    return new ReceivedMessage(this.entry, this.batchIndex, this.#start, this.#end, this.size);
+    return new ReceivedMessage(this.entry, this.batchIndex, this.#start, this.#end, this.size, this.heldBytes);
   }
 
   /**
@@ -342,7 +349,11 @@ const OWN_DATA: PropertyDescriptor = {
 /** Returns the size of an entry's keys and properties in bytes. */
 export function labelBytesOf({ partitionKey, orderingKey, properties }: Decoded<MessageMetadata>): number {
   let bytes = (partitionKey?.length ?? 0) + (orderingKey?.length ?? 0);
-  for (const { key, value } of properties) bytes += key.length + value.length;
+  // V8 would allocate an iterator for `of`, because the empty list is frozen and the others are not.
+  for (let i = 0; i < properties.length; i++) {
+    const { key, value } = properties[i] as KeyValue;
+    bytes += key.length + value.length;
+  }
   return bytes;
 }
 
