@@ -54,7 +54,7 @@ export function logicalTextOf(type: AvroType): LogicalText | undefined {
   return type.kind === "union" || type.logicalType === undefined ? undefined : prepared(type).text;
 }
 
-const prepared = oncePerType((type) => ({ text: textOf(type) }));
+const prepared = /* @__PURE__ */ oncePerType((type) => ({ text: textOf(type) }));
 
 function textOf(type: AvroType): LogicalText | undefined {
   const time = timeTypeOf(type);
@@ -68,17 +68,21 @@ function textOf(type: AvroType): LogicalText | undefined {
   return precision > 0n && scale <= DIGITS_MAX ? decimalAsText(Number(precision), Number(scale), size) : undefined;
 }
 
-function timeAsText(type: AvroType, { kind, unit }: TimeType): LogicalText {
+/** Returns the ISO 8601 text of a time in its unit, or undefined for a time of day beyond its day. */
+export function textOfTime({ kind, unit }: TimeType, units: bigint): string | undefined {
+  const nanos = units * unit;
+  const day = floorDivide(nanos, DAY_NANOS);
+  if (kind === "date") return dayText(day);
+  if (kind === "time") return day === 0n ? timeText(nanos) : undefined;
+  return `${dayText(day)}T${timeText(nanos - day * DAY_NANOS)}${kind === "timestamp" ? "Z" : ""}`;
+}
+
+function timeAsText(type: AvroType, time: TimeType): LogicalText {
+  const { kind, unit } = time;
   return {
     kind,
     expected: EXAMPLES[kind] + (kind === "date" ? "" : `, with at most ${10 - String(unit).length} decimals`),
-    format(raw) {
-      const nanos = BigInt(raw as number | bigint) * unit;
-      const day = floorDivide(nanos, DAY_NANOS);
-      if (kind === "date") return dayText(day);
-      if (kind === "time") return day === 0n ? timeText(nanos) : undefined;
-      return `${dayText(day)}T${timeText(nanos - day * DAY_NANOS)}${kind === "timestamp" ? "Z" : ""}`;
-    },
+    format: (raw) => textOfTime(time, BigInt(raw as number | bigint)),
     parse(text) {
       const nanos = nanosOf(kind, text);
       const raw = nanos !== undefined && nanos % unit === 0n ? narrowed(nanos / unit) : undefined;

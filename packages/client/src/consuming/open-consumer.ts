@@ -13,7 +13,7 @@ import {
 import { FlushTimer } from "../kit/flush-timer.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { isScalable } from "../messages/parse-topic.ts";
-import { negotiatorOf } from "../schema/negotiator.ts";
+import { offersOf } from "../schema/negotiator.ts";
 import type { CreateEngine } from "./consumer-engine.ts";
 import type { ResolvedConsumerOptions } from "./options/consumer-options.ts";
 import { type Gap, gapOf } from "./options/gap.ts";
@@ -120,7 +120,7 @@ class OpeningSource implements PartitionSource {
   }
 
   async openFirst(sink: SubscriptionSink): Promise<PartitionConsumer[]> {
-    const typed = this.#options.topics.filter((topic) => !isScalable(topic) && negotiatorOf(this.#schemaOf(topic)));
+    const typed = this.#options.topics.filter((topic) => !isScalable(topic) && offersOf(this.#schemaOf(topic)));
     const schemas = new Map(typed.map((topic) => [topic, schemaAhead(this.#context, topic)]));
     const found = await this.topics.find(true);
     const signal = this.#open.link?.signal;

@@ -1,12 +1,13 @@
 // The definitions that producers and consumers offer to a broker.
 import { PulsarError, reasonOf, toPulsarError } from "../errors/errors.ts";
-import { negotiatorOf, type Reading } from "../schema/negotiator.ts";
+import { negotiatorOf, type Offers, offersOf, type Reading } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";
 import type { ClientContext } from "./client-context.ts";
 import { earlierSchemas, type LatestSchema, latestSchema, unlessRetryable } from "./latest-schema.ts";
 
 type Offered = Schema<never, unknown> | undefined;
+type Decide = Offers["readingOf"];
 
 interface Writing {
   readonly topic: string;
@@ -24,22 +25,23 @@ export async function offerToWrite<T>(
   { topic, schema, accepted, migratedToUrl }: Writing,
   offer: (info: SchemaInfo | undefined) => Promise<T>,
 ): Promise<T> {
-  const negotiator = negotiatorOf(schema);
+  const offers = offersOf(schema);
+  const load = (): Promise<LatestSchema | undefined> =>
+    latestSchema(context, topic, migratedToUrl).catch(unlessRetryable);
+  const checked =
+    !accepted && offers?.writingOf ? await decided(context, topic, await load(), offers.writingOf) : undefined;
   try {
-    return await offer(accepted ?? schema?.info);
+    return await offer(accepted ?? checked?.offer ?? schema?.info);
   } catch (error) {
-    if (negotiator === undefined || toPulsarError(error).code !== "IncompatibleSchema") throw error;
-    const latest = await latestSchema(context, topic, migratedToUrl).catch(unlessRetryable);
-    if (latest?.registered === undefined) throw error;
-    const { registered } = latest;
-    const earlier = holds(() => negotiator.fallbackFor(registered)) ? [] : await earlierSchemas(context, topic, latest);
-    let fallback: SchemaInfo;
-    try {
-      fallback = negotiator.fallbackFor(registered, earlier);
-    } catch (reason) {
-      throw explained(error, topic, reasonOf(reason));
-    }
-    return offer(fallback);
+    if (offers === undefined || toPulsarError(error).code !== "IncompatibleSchema") throw error;
+    const decide: Decide = (registered, earlier) => {
+      const offer = registered && offers.fallbackFor(registered, earlier);
+      // A given definition reports no problem, and can match an earlier version.
+      return { offer, isProvisional: !negotiatorOf(schema) };
+    };
+    const fallback = await decided(context, topic, await load(), decide, error);
+    if (fallback?.offer === undefined || fallback.offer === schema?.info) throw error;
+    return offer(fallback.offer);
   }
 }
 
@@ -50,16 +52,28 @@ export async function offerToRead(
   schema: Offered,
   found: LatestSchema | undefined,
 ): Promise<Reading> {
-  const negotiator = negotiatorOf(schema);
-  if (found === undefined || negotiator === undefined) return { offer: schema?.info };
-  const earlier = holds(() => !negotiator.readingOf(found.registered).problem)
-    ? []
-    : await earlierSchemas(context, topic, found);
+  const offers = offersOf(schema);
+  return (offers && (await decided(context, topic, found, offers.readingOf))) ?? { offer: schema?.info };
+}
+
+/** Loads the earlier versions only if the latest does not settle the offer. `refusal` is the broker's, if there is one. */
+async function decided(
+  context: ClientContext,
+  topic: string,
+  latest: LatestSchema | undefined,
+  decide: Decide,
+  refusal?: unknown,
+  earlier?: SchemaInfo[],
+): Promise<Reading | undefined> {
+  if (latest === undefined) return undefined;
   try {
-    return negotiator.readingOf(found.registered, earlier);
-  } catch (reason) {
-    throw new PulsarError("IncompatibleSchema", `${topic}: ${reasonOf(reason)}`, { cause: reason });
+    const reading = decide(latest.registered, earlier);
+    if (earlier || !latest.registered || !(reading.problem || reading.isProvisional)) return reading;
+  } catch (cause) {
+    if (earlier && refusal) throw explained(refusal, topic, reasonOf(cause));
+    if (earlier) throw new PulsarError("IncompatibleSchema", `${topic}: ${reasonOf(cause)}`, { cause });
   }
+  return decided(context, topic, latest, decide, refusal, await earlierSchemas(context, topic, latest));
 }
 
 /** Puts the field and the remedy before a broker's refusal of a schema. Returns other errors as they are. */
@@ -70,12 +84,4 @@ export function explained(error: unknown, topic: string, problem: string | undef
     ...(serverError && { serverError }),
     cause: error,
   });
-}
-
-function holds(claim: () => unknown): boolean {
-  try {
-    return Boolean(claim());
-  } catch {
-    return false;
-  }
 }

@@ -139,3 +139,13 @@ describe("automatic schemas on a JSON topic", () => {
     expect(autoProduceSchema().bind?.(old).encode(utf8("[1]"))).toEqual(utf8("[1]"));
   });
 });
+
+it("reads the number that Java writes for a decimal with every digit, and its bytes as bytes", () => {
+  const type = ["null", { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 }];
+  const schema = jsonSchema({
+    definition: { type: "record", name: "R", fields: [{ name: "a", type }] },
+    dialect: "java",
+  });
+  const read = (json: string): unknown => schema.decode(new TextEncoder().encode(`{"a":${json}}`));
+  expect(["19.90", "1234", '"AQ=="'].map(read)).toEqual([{ a: "19.90" }, { a: "1234" }, { a: Uint8Array.of(1) }]);
+});

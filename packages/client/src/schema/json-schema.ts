@@ -25,9 +25,11 @@ import {
 } from "../options/check-options.ts";
 import { definedType, definitionText, jsonInfo, typeOf } from "./definition.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
+import { withAbilities } from "./negotiator.ts";
 import { plainJsonSchema } from "./plain-json.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
+import { offersFor } from "./validator-negotiator.ts";
 import { validatorSchema } from "./validator-schema.ts";
 
 /** Options of `jsonSchema` with a validator. */
@@ -107,7 +109,7 @@ export function jsonSchema(...given: [source?: unknown, options?: JsonSchemaOpti
   if (isValidator(source)) return withValidator(source, options);
   if (isObject(source) && "definition" in source && options === undefined) return withDefinition(source as never);
   throw new InvalidConfigurationError(
-    `jsonSchema needs a Standard Schema validator, { definition } or no argument, not ${describe(source)}`,
+    `jsonSchema needs a Standard Schema validator, { definition } or no argument, not ${describe(source)}; use at least zod 3.24, valibot 1.0, arktype 2.0, or Effect 3.13 with Schema.standardSchemaV1 (toStandardSchemaV1 in Effect 4)`,
   );
 }
 
@@ -152,11 +154,12 @@ function withDefinition(options: JsonDefinitionOptions): Schema<unknown> {
       };
     };
     const own = chosen ?? dialectOf(info);
-    return {
+    const schema: Schema<unknown> = {
       ...adapting(make, own, defined),
       // Other clients can share the version that Python has registered, so its payloads are told by their layout.
       readerFor: (writer) => make(chosen ?? (dialectOf(writer) === "java" ? "java" : own), writer && typeOf(writer)),
     };
+    return withAbilities(schema, { offers: offersFor(schema.info as SchemaInfo) });
   } catch (error) {
     throw new InvalidConfigurationError(`jsonSchema: ${reasonOf(error)}`, { cause: error });
   }

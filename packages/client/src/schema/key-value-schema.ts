@@ -6,7 +6,6 @@ import { checkSchema } from "./check-schema.ts";
 import {
   abilitiesOf,
   inputOf,
-  lookingBack,
   type Negotiator,
   negotiatorOf,
   type Reading,
@@ -64,11 +63,10 @@ export function keyValueSchema<K, V, KR = K, VR = V>(
   };
   const needsWriter = key.readerFor !== undefined || value.readerFor !== undefined;
   const pair = needsWriter ? { ...schema, readerFor: readerOf } : schema;
-  if (abilitiesOf(key) === undefined && abilitiesOf(value) === undefined) return pair;
+  if (![key, value].some((part) => negotiatorOf(part) ?? abilitiesOf(part)?.readerFor)) return pair;
   return withAbilities(pair, {
     negotiator:
-      (negotiatorOf(key) ?? negotiatorOf(value)) &&
-      lookingBack(pairNegotiator(pair as Schema<unknown>, [key, value], separated)),
+      (negotiatorOf(key) ?? negotiatorOf(value)) && pairNegotiator(pair as Schema<unknown>, [key, value], separated),
     readerFor: (writer) => (needsWriter || writer?.type === "KEY_VALUE" ? readerOf(writer) : pair),
   });
 }
@@ -85,30 +83,39 @@ function pairShape(parts: Readonly<Record<string, Part>>): Shape {
 function pairNegotiator(pair: Schema<unknown>, [key, value]: [Part, Part], separated: boolean): Negotiator {
   const encoding = separated ? "SEPARATED" : "INLINE";
   /** Calls a function for the key and the value, with their parts of the topic's schema. */
-  const both = <T>(registered: SchemaInfo, use: (part: Part, info: SchemaInfo) => T): [T, T] => {
-    const parts = keyValueParts(registered);
-    return [use(key, parts.key), use(value, parts.value)];
+  const both = <T>(versions: SchemaInfo[], use: (part: Part, info: SchemaInfo, earlier: SchemaInfo[]) => T): [T, T] => {
+    const [latest, ...earlier] = versions.filter(({ type }) => type === "KEY_VALUE").map(keyValueParts);
+    const of = (part: Part, name: "key" | "value"): T =>
+      use(
+        part,
+        latest![name],
+        earlier.map((parts) => parts[name]),
+      );
+    return [of(key, "key"), of(value, "value")];
   };
   return {
     writerFor(registered) {
       if (registered?.type !== "KEY_VALUE") return pair;
-      const parts = both(registered, (part, info) => negotiatorOf(part)?.writerFor(info) ?? bound(part, info));
+      const parts = both([registered], (part, info) => negotiatorOf(part)?.writerFor(info) ?? bound(part, info));
       return (
         parts[0] === key && parts[1] === value ? pair : keyValueSchema(...parts, { encoding })
       ) as Schema<unknown>;
     },
-    fallbackFor(registered) {
+    fallbackFor(registered, earlier = []) {
       if (registered.type !== "KEY_VALUE") throw new TypeError(`the topic has a schema of the type ${registered.type}`);
       return keyValueInfo(
-        ...both(registered, (part, info) => negotiatorOf(part)?.fallbackFor(info) ?? part.info),
+        ...both(
+          [registered, ...earlier],
+          (part, info, before) => negotiatorOf(part)?.fallbackFor(info, before) ?? part.info,
+        ),
         encoding,
       );
     },
-    readingOf(registered) {
+    readingOf(registered, earlier = []) {
       if (registered?.type !== "KEY_VALUE") return { offer: pair.info };
       // The broker still checks a part without a validator.
-      const [first, second] = both(registered, (part, info): Reading => {
-        const reading = negotiatorOf(part)?.readingOf(info);
+      const [first, second] = both([registered, ...earlier], (part, info, before): Reading => {
+        const reading = negotiatorOf(part)?.readingOf(info, before);
         return reading === undefined ? { offer: part.info } : { ...reading, offer: reading.offer ?? info };
       });
       return { offer: keyValueInfo(first.offer, second.offer, encoding), problem: first.problem ?? second.problem };

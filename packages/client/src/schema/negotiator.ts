@@ -3,22 +3,30 @@ import type { Schema, SchemaReader } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 
 /** How a schema whose definition is only derived from a validator shares a topic that has another definition. */
-export interface Negotiator {
+export interface Negotiator extends Offers {
   /** The structure of the validator. Not set for pairs. */
   readonly shape?: Shape;
   /** Returns the schema for a producer. On a topic of Java or Python, it has their definition and forms. */
   writerFor(registered: SchemaInfo | undefined): Schema<unknown>;
+}
+
+/** The verdicts of `negotiate`. Other copies of this package call these methods too, so their signatures must stay. */
+export interface Offers {
+  /** Only set if the broker cannot check a producer alone. An `offer` replaces the producer's own. Throws a refusal. */
+  readonly writingOf?: ((registered: SchemaInfo | undefined, earlier?: readonly SchemaInfo[]) => Reading) | undefined;
   /** Returns what a producer offers if the broker refuses its definition. Throws with the field that does not fit. */
   fallbackFor(registered: SchemaInfo, earlier?: readonly SchemaInfo[]): SchemaInfo;
   /** Throws if the consumer can read nothing, and the broker would not notice. */
   readingOf(registered: SchemaInfo | undefined, earlier?: readonly SchemaInfo[]): Reading;
 }
 
-/** How a consumer subscribes. */
+/** How a client joins a topic. */
 export interface Reading {
   readonly offer: SchemaInfo | undefined;
-  /** Why the consumer cannot read the topic's latest version. The topic's strategy then decides. */
+  /** Why the client does not fit the topic's latest version. The topic's strategy then decides. */
   readonly problem?: string | undefined;
+  /** Whether earlier versions can change the result. */
+  readonly isProvisional?: boolean | undefined;
 }
 
 /** Unlike `Schema.readerFor`, it also works if the registry has lost the writer's version. */
@@ -27,6 +35,7 @@ export type VersionReader = (writer: SchemaInfo | undefined) => SchemaReader<unk
 /** What the schema of a validator can do beyond the public interface. */
 interface Abilities {
   readonly negotiator?: Negotiator | undefined;
+  readonly offers?: Offers | undefined;
   readonly readerFor?: VersionReader;
 }
 
@@ -65,33 +74,9 @@ export function negotiatorOf(schema: object | undefined): Negotiator | undefined
   return abilitiesOf(schema)?.negotiator;
 }
 
-/**
- * Makes a negotiator try the `earlier` versions, the newest first, if the latest does not fit. Another producer can have
- * registered one without the fields of this program. The broker then compares the earlier version with the latest.
- */
-export function lookingBack(negotiator: Negotiator): Negotiator {
-  const { fallbackFor, readingOf } = negotiator;
-  const firstOf = <T>(versions: readonly SchemaInfo[], use: (version: SchemaInfo) => T | undefined): T | undefined => {
-    for (const version of versions) {
-      try {
-        const result = use(version);
-        if (result !== undefined) return result;
-      } catch {
-        // The caller reports why the latest version does not fit.
-      }
-    }
-    return undefined;
-  };
-  negotiator.fallbackFor = (latest, earlier = []) => firstOf([latest, ...earlier], fallbackFor) ?? fallbackFor(latest);
-  negotiator.readingOf = (latest, earlier = []) => {
-    const readable = (version: SchemaInfo): Reading | undefined => {
-      const reading = readingOf(version);
-      if (reading.problem !== undefined) return undefined;
-      return version === latest ? reading : { offer: reading.offer ?? version };
-    };
-    return (latest && firstOf([latest, ...earlier], readable)) ?? readingOf(latest);
-  };
-  return negotiator;
+/** Returns what chooses the offers of a schema, which a schema with only a definition has too. */
+export function offersOf(schema: object | undefined): Offers | undefined {
+  return negotiatorOf(schema) ?? abilitiesOf(schema)?.offers;
 }
 
 /** Returns the schema with which a producer writes to a topic. */
@@ -99,7 +84,9 @@ export function writerFor<S extends Schema<never, unknown> | undefined>(
   schema: S,
   registered: SchemaInfo | undefined,
 ): S {
-  return (negotiatorOf(schema)?.writerFor(registered) ?? schema?.bind?.(registered) ?? schema) as S;
+  const { negotiator, offers } = abilitiesOf(schema) ?? {};
+  const writer = negotiator?.writerFor(registered) ?? schema?.bind?.(registered) ?? schema;
+  return (offers && !negotiator && !abilitiesOf(writer) ? withAbilities(writer as object, { offers }) : writer) as S;
 }
 
 /** Returns the reader for the messages of a version. */

@@ -20,7 +20,7 @@ import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
 import { type VersionReader, withAbilities, withInput } from "./negotiator.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
-import { type Codec, negotiatorFor } from "./validator-negotiator.ts";
+import { type Codec, negotiatorFor, offersFor, STRICT_DEFINITION } from "./validator-negotiator.ts";
 
 interface ValidatorOptions {
   readonly definition?: object | false;
@@ -61,7 +61,8 @@ export function validatorSchema(validator: StandardValidator, options: Validator
       ? undefined
       : jsonInfo(definitionText(definition ?? avroDefinition(described, name)), properties);
   const isShared = isDerived && (dialect === "java" || dialect === "python");
-  const info = isShared ? jsonInfo(definitionText(avroDefinition(early, name, dialect)), {}) : plain;
+  const shared = (isStrict: boolean): string => definitionText(avroDefinition(early, name, dialect, isStrict));
+  const info = isShared ? jsonInfo(shared(false), { [STRICT_DEFINITION]: shared(true) }) : plain;
   const defined = plain && typeOf(plain);
   const make = (dialect: JsonDialect | undefined, version?: SchemaInfo): Schema<unknown> => {
     const own = defined && jsonTypeOf(defined, dialect);
@@ -95,7 +96,7 @@ export function validatorSchema(validator: StandardValidator, options: Validator
   };
   const shape = (): Shape => stored ?? reader().shape;
   const negotiator = isDerived ? negotiatorFor(schema, { shape, codec, dialect }) : undefined;
-  return withAbilities(schema, { negotiator, readerFor });
+  return withAbilities(schema, { negotiator, offers: schema.info && offersFor(schema.info), readerFor });
 }
 
 function hasBytesIn(shape: Shape): boolean {

@@ -36,7 +36,7 @@ export function differences(a: unknown, b: unknown, path: PropertyKey[] = [], fo
 }
 
 /** Returns quickly whether two values are plain data with the same content, as most validators return it. */
-function isCopy(a: unknown, b: unknown): boolean {
+export function isCopy(a: unknown, b: unknown): boolean {
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   if (Array.isArray(a) && Array.isArray(b)) {
     for (let i = 0; i < a.length; i++) if (a[i] !== b[i] && !isCopy(a[i], b[i])) return false;

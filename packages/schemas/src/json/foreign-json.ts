@@ -6,7 +6,7 @@ import { misfitError, mustBe, namesOf } from "../misfit.ts";
 import { isObject, setOwn } from "../plain-data.ts";
 import { differences, partAt } from "./differences.ts";
 import { jsonTimeOf, unformatted } from "./jackson-forms.ts";
-import { fieldLike, isBigNumber } from "./java-json.ts";
+import { fieldLike, isBigNumber, isDecimal } from "./java-json.ts";
 import { timeFromJava } from "./java-times.ts";
 import { NumberText } from "./json.ts";
 import { bytesOfBase64 } from "./json-conversion.ts";
@@ -39,7 +39,9 @@ export class ForeignJson {
     this.#type = type;
     this.#writer = writer;
     this.#dialect = dialect;
-    this.#needsDigits = typesIn(type).some((part) => isBigNumber(part) || timeTypeOf(part)?.kind === "timestamp");
+    this.#needsDigits = typesIn(type).some(
+      (part) => isBigNumber(part) || (dialect === "java" && isDecimal(part)) || timeTypeOf(part)?.kind === "timestamp",
+    );
     this.#readsBytes = writer !== type && typesIn(writer).some(isBinary);
   }
 
@@ -102,8 +104,10 @@ export class ForeignJson {
       const time = jsonTimeOf(type);
       const units = time && timeFromJava(time, json, dialect === "java");
       if (units !== undefined) return Number.isSafeInteger(Number(units)) ? Number(units) : units;
-      if (isBigNumber(type) && json instanceof NumberText) return json.text;
-      if (isBigNumber(type) && /^(number|bigint)$/.test(typeof json)) return String(json);
+      const digits = json instanceof NumberText ? json.text : /^(number|bigint)$/.test(typeof json) && String(json);
+      if (digits && isBigNumber(type)) return digits;
+      // As a string, the digits could pass for base64.
+      if (digits && dialect === "java" && isDecimal(type)) return new NumberText(digits);
       const plain = dialect === "java" ? unformatted(type, json) : undefined;
       if (plain !== undefined || typeof json !== "string") return plain;
       // A symbol of a newer version must not pass for the name that an annotation gives to a known one.

@@ -7,6 +7,11 @@ export function isBigNumber(type: AvroType): boolean {
   return type.kind === "string" && /^java\.math\.Big(Decimal|Integer)$/.test(javaClassOf(type));
 }
 
+/** Returns whether a type is Avro's decimal, with which an annotation can register a `BigDecimal`. */
+export function isDecimal(type: AvroType): boolean {
+  return (type.kind === "bytes" || type.kind === "fixed") && type.logicalType === "decimal";
+}
+
 /** Returns the name that Java derives from the usual getter of a field: `paid` for `isPaid`, and `etag` for `eTag`. */
 export function beanName(field: string, isBoolean: boolean): string {
   const name = isBoolean ? field.replace(/^is(?=[A-Z])/, "") : field;

@@ -179,6 +179,7 @@ export class JsonConversion {
       }
       case "bytes":
       case "fixed": {
+        if (value instanceof NumberText && !this.#sending) return value.text;
         if (typeof value === "string" && /validated|relay/.test(this.#direction)) return value;
         const bytes = this.#sending ? value : typeof value === "string" && bytesOfBase64(value);
         if (!isBytes(bytes) || (type.kind === "fixed" && bytes.length !== type.size)) return undefined;

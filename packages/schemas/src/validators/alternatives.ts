@@ -6,19 +6,28 @@ export type Alternative = Exclude<Shape, UnionShape>;
 export interface Member {
   readonly shape: Alternative;
   readonly accepts: ((value: unknown) => boolean) | undefined;
+  /** The mark of the unions around the member. A transform takes precedence. */
+  readonly mark?: UnionShape["mark"];
+  /** Whether the member is hidden, or only declared by a hidden shape. */
+  readonly isHidden?: boolean | undefined;
 }
 
 /** Returns the members of nested unions in their order. With `reveals`, a hidden shape counts as what it declares. */
 export function membersOf(root: Shape, reveals: boolean): Member[] {
   const seen = new Set<Shape>();
-  const visit = (shape: Shape, accepts: Member["accepts"]): Member[] => {
-    if (reveals && shape.kind === "hidden" && shape.declared !== undefined) return visit(shape.declared, accepts);
-    if (shape.kind !== "union") return [{ shape, accepts }];
+  const visit = (shape: Shape, accepts?: Member["accepts"], mark?: Member["mark"], isHidden?: boolean): Member[] => {
+    if (shape.kind === "hidden") {
+      mark ??= "hidden";
+      isHidden = true;
+      if (reveals && shape.declared !== undefined) return visit(shape.declared, accepts, mark, true);
+    }
+    if (shape.kind !== "union") return [{ shape, accepts, mark, isHidden }];
     if (seen.has(shape)) return [];
     seen.add(shape);
-    return shape.members.flatMap((member, i) => visit(member, shape.accepts?.[i] ?? accepts));
+    const inner = mark === "transform" ? mark : (shape.mark ?? mark);
+    return shape.members.flatMap((member, i) => visit(member, shape.accepts?.[i] ?? accepts, inner, isHidden));
   };
-  return visit(root, undefined);
+  return visit(root);
 }
 
 /** Returns what a validator declares that a value can be. */
@@ -85,8 +94,8 @@ export function narrowing(members: readonly Member[]): (value: unknown) => reado
   return (value) => byTag.get((value as Record<string, unknown> | undefined)?.[name]) ?? members;
 }
 
-/** Returns a function that prepares each shape once. */
-export function oncePerShape<T>(prepare: (shape: Shape) => T): (shape: Shape) => T {
-  const prepared = new Map<Shape, T>();
+/** Returns a function that prepares each shape, or other key, once. */
+export function oncePerShape<T, Key = Shape>(prepare: (shape: Key) => T): (shape: Key) => T {
+  const prepared = new Map<Key, T>();
   return (shape) => prepared.get(shape) ?? (prepared.set(shape, prepare(shape)).get(shape) as T);
 }

@@ -13,9 +13,9 @@ const OPAQUE = "java.lang.Object";
 const LEVELS_MAX = 200;
 const NAME_LENGTH_MAX = 900;
 
-/** Returns the definition for a shape. In a dialect, it is nullable where that language's own definitions are. */
-export function avroDefinition(shape: Shape, name: string, dialect?: JsonDialect): object {
-  const maker = new DefinitionMaker([], dialect);
+/** Returns the definition for a shape. In a dialect, it is nullable where that language's own definitions are, unless it `isStrict`. */
+export function avroDefinition(shape: Shape, name: string, dialect?: JsonDialect, isStrict?: boolean): object {
+  const maker = new DefinitionMaker([], dialect, isStrict);
   const events = eventsOf(shape);
   // Readers in other languages accept no union for a topic, and Pulsar lets no union grow.
   if (events !== undefined) {
@@ -52,11 +52,13 @@ export class DefinitionMaker {
   readonly #open: Shape[] = [];
   readonly #names: Set<string>;
   readonly #dialect: JsonDialect | undefined;
+  readonly #isStrict: boolean | undefined;
 
   /** `taken` are the names in a definition that the new types will join. */
-  constructor(taken: readonly string[], dialect?: JsonDialect) {
+  constructor(taken: readonly string[], dialect?: JsonDialect, isStrict?: boolean) {
     this.#names = new Set(taken);
     this.#dialect = dialect;
+    this.#isStrict = isStrict;
   }
 
   make(shape: Shape, name: string): Avro {
@@ -89,7 +91,8 @@ export class DefinitionMaker {
     const branches = Array.isArray(type) ? type : [type];
     const isPrimitive = typeof type === "string" && /^(boolean|int|long|double)$/.test(type);
     const isReference = this.#dialect === "python" || (this.#dialect === "java" && !isPrimitive);
-    if (presence === "required" && !branches.includes("null") && !isReference) return { name, type };
+    if (presence === "required" && !branches.includes("null") && (this.#isStrict || !isReference))
+      return { name, type };
     return { name, type: ["null", ...branches.filter((branch) => branch !== "null")], default: null };
   }
 

@@ -1,6 +1,6 @@
 // Which part of a topic's definition describes which part of a validator.
 import { type AvroField, type AvroRecord, type AvroType, branchesOf, fieldNamed } from "../avro-type.ts";
-import { fieldLike, isBigNumber } from "../json/java-json.ts";
+import { fieldLike, isBigNumber, isDecimal } from "../json/java-json.ts";
 import { type JsonDialect, javaClassOf } from "../json/json-dialect.ts";
 import { timeTypeOf } from "../logical-types.ts";
 import { type Misfit, namesOf } from "../misfit.ts";
@@ -9,6 +9,7 @@ import { isAvroName } from "./avro-definition.ts";
 import type { ObjectShape, ShapeField } from "./shape.ts";
 
 export const NOT_DEFINED = "is required, but the topic's definition does not have it";
+export const NOT_WRITTEN = "is required by the topic's definition, but not by the validator";
 
 export function canBeMissing({ shape, presence }: ShapeField): boolean {
   return presence !== "required" || alternativesOf(shape).some(({ kind }) => /null|undefined|any/.test(kind));
@@ -51,7 +52,10 @@ export function isFormOf(shape: Alternative, type: AvroType, dialect: JsonDialec
     case "double":
     case "bigint":
       return (
-        /int|long|float|double/.test(type.kind) || isBigNumber(type) || (dialect !== undefined && type.kind === "enum")
+        /int|long|float|double/.test(type.kind) ||
+        isBigNumber(type) ||
+        (isJava && isDecimal(type)) ||
+        (dialect !== undefined && type.kind === "enum")
       );
     case "array":
       return isTime;
@@ -76,11 +80,11 @@ export function deepest(misfits: readonly Misfit[]): Misfit | undefined {
 }
 
 /** Compares each pair once. A pair that contains itself has the result `inner` there. */
-export function oncePerPair<T>(
+export function oncePerPair<T, Own = Alternative>(
   inner: T,
-  compare: (shape: Alternative, type: AvroType) => T,
-): (shape: Alternative, type: AvroType) => T {
-  const resultsOf = oncePerShape(() => new Map<AvroType, T>());
+  compare: (shape: Own, type: AvroType) => T,
+): (shape: Own, type: AvroType) => T {
+  const resultsOf = oncePerShape((_: Own) => new Map<AvroType, T>());
   return (shape, type) => {
     const results = resultsOf(shape);
     if (!results.has(type)) results.set(type, inner).set(type, compare(shape, type));

@@ -8,7 +8,7 @@ import { NumberText } from "../json/json.ts";
 import { bytesOfBase64, timeUnitOf } from "../json/json-conversion.ts";
 import { type JsonDialect, PYTHON_START } from "../json/json-dialect.ts";
 import { exactNumber, parseValue } from "../json/json-values.ts";
-import { logicalTextOf, type TimeType, timeTypeOf } from "../logical-types.ts";
+import { type TimeType, textOfTime, timeTypeOf } from "../logical-types.ts";
 import { isObject } from "../plain-data.ts";
 import type { ScalarShape } from "./shape.ts";
 
@@ -120,7 +120,7 @@ export class Payload {
   #string(json: unknown, path: Path): string | undefined {
     const types = this.#typesAt(path);
     const units = this.#units(json, path);
-    if (units !== undefined) return logicalTextOf(types.find(timeTypeOf) as AvroType)?.format(units);
+    if (units !== undefined) return textOfTime(types.map(timeTypeOf).find(Boolean) as TimeType, units);
     const isLong = ({ kind }: AvroType): boolean => kind === "long" && this.#origin.dialect === "java";
     if ((typeof json !== "number" && typeof json !== "bigint") || !(types.some(isBigNumber) || types.some(isLong)))
       return undefined;

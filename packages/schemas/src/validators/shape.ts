@@ -53,6 +53,11 @@ export interface ShapeField {
 export interface UnionShape {
   readonly kind: "union";
   readonly members: readonly Shape[];
+  /**
+   * What the validator does with the value of the only member. `transform`: it passes the value to a function, and
+   * returns the result. `hidden`: it can replace the value, as `catch` does.
+   */
+  readonly mark?: "transform" | "hidden" | undefined;
   /** For each member, whether its own validator accepts a value. Decides between members that look alike in JSON. */
   readonly accepts?: readonly (((value: unknown) => boolean) | undefined)[] | undefined;
 }

@@ -66,12 +66,25 @@ export interface StandardPathSegment {
   readonly key: PropertyKey;
 }
 
-/** Validates a value. Throws if the validator is asynchronous. */
+interface Zod {
+  safeParse?(value: unknown): { data?: unknown; error?: { issues: StandardIssue[] } };
+}
+
+/** Validates a value. Throws what the validator throws, and a `TypeError` if it is asynchronous. */
 export function validate(validator: StandardValidator, value: unknown): StandardResult<unknown> {
-  const result = validator["~standard"].validate(value);
-  // Copy the issues, because arktype returns them in a subclass of Array.
-  if (!isThenable(result)) return result.issues === undefined ? result : { issues: [...result.issues] };
-  result.then(undefined, ignoreFailure);
+  // After an exception, zod's standard interface returns a promise, and zod 3 can leave further rejections unhandled.
+  if (!("~validate" in validator && "safeParse" in validator)) {
+    const result = validator["~standard"].validate(value);
+    // Copy the issues, because arktype returns them in a subclass of Array.
+    if (!isThenable(result)) return result.issues === undefined ? result : { issues: [...result.issues] };
+    result.then(undefined, ignoreFailure);
+  }
+  try {
+    const parsed = validator["~standard"].vendor === "zod" && (validator as Zod).safeParse?.(value);
+    if (parsed) return parsed.error ?? { value: parsed.data };
+  } catch (error) {
+    if (!/synchronous parse/i.test(String(error))) throw error;
+  }
   throw new TypeError("the validator is asynchronous; use a synchronous validator for a schema");
 }
 

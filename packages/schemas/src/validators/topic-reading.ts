@@ -21,7 +21,12 @@ import {
 import type { ObjectShape, Shape, ShapeField } from "./shape.ts";
 
 /** Returns the field that prevents a validator from reading a type, if there is one. */
-export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDialect | undefined): Misfit | undefined {
+export function unreadablePart(
+  root: Shape,
+  rootType: AvroType,
+  dialect: JsonDialect | undefined,
+  mayBeAnnotated: boolean,
+): Misfit | undefined {
   const compare = oncePerPair<Misfit | undefined>(undefined, (shape, type) => {
     if (isOpaque(type) || shape.kind === "any" || shape.kind === "hidden") return undefined;
     if (isRecord(shape) && type.kind === "record") return record(shape, type, false);
@@ -53,7 +58,7 @@ export function unreadablePart(root: Shape, rootType: AvroType, dialect: JsonDia
   function record(shape: ObjectShape, type: AvroRecord, isSubclass: boolean): Misfit | undefined {
     const { fields = [] } = shape;
     const found = fields.map((field) => fieldFor(field.name, type, dialect));
-    const spare = dialect === "java" ? type.fields.filter((field) => !found.includes(field)) : [];
+    const spare = dialect === "java" && mayBeAnnotated ? type.fields.filter((field) => !found.includes(field)) : [];
     // `@JsonUnwrapped` lifts the fields of a nested class.
     const isLifted = ({ name }: ShapeField): boolean =>
       spare.flatMap(({ type }) => branchesOf(type)).some((inner) => fieldLike(name, inner));

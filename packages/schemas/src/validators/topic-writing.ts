@@ -24,6 +24,7 @@ import {
   isFormOf,
   mismatch,
   NOT_DEFINED,
+  NOT_WRITTEN,
   oncePerPair,
   sharesField,
   under,
@@ -132,8 +133,7 @@ export function extendedDefinition(root: Shape, topic: TopicDefinition, converts
     }
     for (const { name, type: fieldType, default: otherwise } of unwritten) {
       if (otherwise !== undefined || branchesOf(fieldType).some(({ kind }) => kind === "null")) continue;
-      if (!isMerged && !isEventOf(shape, type))
-        return { path: [name], problem: "is required by the topic's definition, but not by the validator" };
+      if (!isMerged && !isEventOf(shape, type)) return { path: [name], problem: NOT_WRITTEN };
       changes.push({ record, field: name, widening: "null" });
     }
     return changes;

@@ -19,7 +19,7 @@ import {
 import type { FlushTimer } from "../../kit/flush-timer.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
 import { AttemptObserver } from "../../observability/attempt-observer.ts";
-import { negotiatorOf, type Reading } from "../../schema/negotiator.ts";
+import { offersOf, type Reading } from "../../schema/negotiator.ts";
 import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { gapOf } from "../options/gap.ts";
 import { isShared } from "../options/subscription-type.ts";
@@ -539,7 +539,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     let latest: LatestSchema | undefined;
     // A consumer that could read the topic once is not checked again, so that a new version cannot end it.
     const url = this.migratedToUrl;
-    if (negotiatorOf(options.schema) && (this.#reading === undefined || this.#readingUrl !== url)) {
+    if (offersOf(options.schema) && (this.#reading === undefined || this.#readingUrl !== url)) {
       const ahead = url === undefined ? await this.#own.schemaAhead?.() : undefined;
       latest = ahead ?? (await latestSchema(context, topic, url).catch(unlessRetryable));
       this.#reading = await offerToRead(context, topic, options.schema, latest);

@@ -1,5 +1,5 @@
 import type { Shape, ShapeField } from "../shape.ts";
-import { ANY, checked, HIDDEN, instanceOf, literals, named, numeric, object } from "./reading.ts";
+import { ANY, checked, HIDDEN, instanceOf, literals, marked, named, numeric, object } from "./reading.ts";
 
 /** The properties of all kinds of nodes. Each has only its own. */
 interface Ark {
@@ -32,7 +32,7 @@ export function readArktype(node: Ark, read: (part: Ark) => Shape): Shape {
     case "alias":
       return read(node.resolution);
     case "morph":
-      return checked(read(node.inner.in ?? node.inner.morphs[0]));
+      return marked(checked(read(node.inner.in ?? node.inner.morphs[0])));
     case "unit":
       return literals([node.unit]);
     case "domain":

@@ -1,5 +1,17 @@
 import type { Shape, ShapeField } from "../shape.ts";
-import { ANY, checked, HIDDEN, literals, type NumberRule, named, numeric, object, probed, union } from "./reading.ts";
+import {
+  ANY,
+  checked,
+  HIDDEN,
+  literals,
+  marked,
+  type NumberRule,
+  named,
+  numeric,
+  object,
+  probed,
+  union,
+} from "./reading.ts";
 
 /** The properties of all nodes and checks in the syntax trees of Effect 3 and 4. Each has only its own. */
 interface Ast extends Record<"types" | "elements" | "rest" | "typeParameters", Ast[]> {
@@ -28,11 +40,11 @@ type Parser = (value: unknown, ...context: object[]) => { _tag: string };
 /** Reads the encoded side, which is what the validator takes. */
 export function readEffect(node: Ast, read: (part: Ast) => Shape): Shape {
   if (node.ast || node._tag === undefined) return read(node.ast ?? node.type!);
-  if (node.encoding) return checked(read(encoded(node)));
+  if (node.encoding) return marked(checked(read(encoded(node))));
   const tag = node._tag.replace("Keyword", "");
   switch (tag) {
     case "Transformation":
-      return withDefaults(checked(read(node.from!)), node.to!);
+      return marked(withDefaults(checked(read(node.from!)), node.to!));
     case "Refinement":
     case "Number":
       return isNumber(node) ? numeric(rulesOf(node)) : checked(read(node.from!));
@@ -85,6 +97,7 @@ function encoded(node: Ast): Ast {
 
 /** In Effect 3, a default is a transformation to a struct that requires the field. */
 function withDefaults(shape: Shape, to: Ast): Shape {
+  if (shape.kind === "union" && shape.mark) return withDefaults(shape.members[0]!, to);
   if (shape.kind !== "object" || to._tag !== "TypeLiteral") return shape;
   const isDefaulted = ({ name, presence }: ShapeField): boolean =>
     presence === "optional" && to.propertySignatures.some((one) => one.name === name && !one.isOptional);

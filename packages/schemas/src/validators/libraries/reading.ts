@@ -1,4 +1,4 @@
-import type { ScalarShape, Shape, ShapeField } from "../shape.ts";
+import type { ScalarShape, Shape, ShapeField, UnionShape } from "../shape.ts";
 import { type StandardValidator, validate } from "../standard-validator.ts";
 
 /** Returns the shape of one node of a library. `read` returns that of a part, which can still be an empty reference. */
@@ -119,6 +119,11 @@ export function checked(shape: Shape): Shape {
   return shape.kind === "any" ? HIDDEN : shape;
 }
 
+/** Marks a shape without copying it, because a definition names each record once. A hidden shape stays hidden. */
+export function marked(shape: Shape, mark: UnionShape["mark"] = "transform"): Shape {
+  return shape === HIDDEN || shape === ANY ? shape : { kind: "union", members: [shape], mark };
+}
+
 export function object(fields: readonly ShapeField[] | undefined, items: Shape | undefined): Shape {
   const isClosed = fields !== undefined && items?.kind === "union" && items.members.length === 0;
   return { kind: "object", fields, items: isClosed ? undefined : items };
@@ -134,7 +139,11 @@ export function fieldsOf<Node>(
 
 /** Takes back the `NULL` or `UNDEFINED` that wrappers have added. */
 export function without(shape: Shape, excluded: Shape[]): Shape {
-  if (shape.kind !== "union" || !shape.members.some((member) => member === NULL || member === UNDEFINED)) return shape;
+  if (
+    shape.kind !== "union" ||
+    !(shape.mark || shape.members.some((member) => member === NULL || member === UNDEFINED))
+  )
+    return shape;
   return {
     ...shape,
     members: shape.members.map((member) => (excluded.includes(member) ? union() : without(member, excluded))),

@@ -9,6 +9,7 @@ import {
   HIDDEN,
   instanceOf,
   literals,
+  marked,
   NULL,
   type NumberRule,
   named,
@@ -34,7 +35,14 @@ interface Valibot
   getter(): Valibot;
 }
 
+/** The actions that return their own result unchanged. */
+const CLEANS = /^(trim|normalize|to_.*(er_case|value))/;
+
 export function readValibot(node: Valibot, read: (part: Valibot) => Shape): Shape {
+  return "fallback" in node ? marked(shapeOf(node, read), "hidden") : shapeOf(node, read);
+}
+
+function shapeOf(node: Valibot, read: (part: Valibot) => Shape): Shape {
   if (node.kind === undefined) return checked(read(unwrapped(node)));
   const { type } = node;
   if (node.pipe !== undefined) {
@@ -42,8 +50,9 @@ export function readValibot(node: Valibot, read: (part: Valibot) => Shape): Shap
       (step) => step.kind !== "metadata" && !/^(brand|flavor|readonly)$/.test(step.type),
     );
     const end = steps.findIndex(({ kind }) => kind !== "validation");
-    if (type === "number") return numeric((end < 0 ? steps : steps.slice(0, end)).map(ruleOf));
-    return steps.length === 0 ? read(first!) : checked(read(first!));
+    const shape = type === "number" ? numeric((end < 0 ? steps : steps.slice(0, end)).map(ruleOf)) : read(first!);
+    if (steps.some((step) => step.kind !== "validation" && !CLEANS.test(step.type))) return marked(checked(shape));
+    return steps.length === 0 ? shape : checked(shape);
   }
   const rest = node.rest ? read(node.rest) : type.startsWith("loose_") ? ANY : undefined;
   switch (type.replace(/^(loose|strict|exact)_|_with_rest$/, "")) {

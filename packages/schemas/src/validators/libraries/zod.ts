@@ -11,6 +11,7 @@ import {
   HIDDEN,
   instanceOf,
   literals,
+  marked,
   NULL,
   type NumberRule,
   named,
@@ -108,7 +109,17 @@ export function readZod(node: Zod, read: (part: Zod) => Shape): Shape {
   if (def.effect?.type === "refinement" && typeOf(inner) === "any") return probed(acceptorOf(node));
   if ((inner === def.out && inner !== def.in) || def.effect?.type === "preprocess")
     return { kind: "hidden", declared: read(inner) };
-  return def.in || def.effect ? checked(read(inner)) : read(inner);
+  const shape = def.in || def.effect ? checked(read(inner)) : read(inner);
+  if (transforms(node)) return marked(shape);
+  return def.in || type === "catch" ? marked(shape, "hidden") : shape;
+}
+
+/** A pipe to a string, as in `z.string().trim().pipe(z.email())`, only checks or cleans its value. */
+function transforms(node: Zod): boolean {
+  const def = definitionOf(node);
+  return def.in
+    ? "transform" in def || !/^(string|enum|date)$/.test(typeOf(def.out))
+    : def.effect?.type === "transform";
 }
 
 function definitionOf(node: Zod): Definition {

@@ -68,8 +68,13 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
   }
 
   function offersOf({ schema }: TopicDefinition, { latest, earlier }: Question): Offers {
-    const negotiator: ReturnType<typeof negotiatorOf> =
-      schema && Object.getOwnPropertyDescriptor(schema, Symbol.for("pulsewire.schema"))?.value.negotiator;
+    const abilitiesOf = (
+      own: object | undefined,
+    ): Partial<Record<"negotiator" | "offers", ReturnType<typeof negotiatorOf>>> =>
+      (own && Object.getOwnPropertyDescriptor(own, Symbol.for("pulsewire.schema"))?.value) ?? {};
+    // The module's own client negotiates, because that is the one that will connect.
+    const { negotiator } = abilitiesOf(schema);
+    const offers = negotiator ?? abilitiesOf(schema).offers;
     const attempt = (offer: () => Offer): Offer => {
       try {
         return offer();
@@ -78,10 +83,13 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
       }
     };
     return {
-      producer: attempt(() => ({ info: (negotiator?.writerFor(latest) ?? schema?.bind?.(latest) ?? schema)?.info })),
-      fallback: negotiator && latest && attempt(() => ({ info: negotiator.fallbackFor(latest, earlier) })),
+      producer: attempt(() => {
+        const writer = negotiator?.writerFor(latest) ?? schema?.bind?.(latest) ?? schema;
+        return { info: abilitiesOf(writer).negotiator?.writingOf?.(latest, earlier).offer ?? writer?.info };
+      }),
+      fallback: offers && latest && attempt(() => ({ info: offers.fallbackFor(latest, earlier) })),
       consumer: attempt(() => {
-        const { offer, problem } = negotiator?.readingOf(latest, earlier) ?? { offer: schema?.info };
+        const { offer, problem } = offers?.readingOf(latest, earlier) ?? { offer: schema?.info };
         return { info: offer, problem };
       }),
       shape: withoutCode(negotiator?.shape, new Map()) as Shape | undefined,

@@ -50,6 +50,10 @@ export function dialectWarnings(root: AvroType, dialect: JsonDialect): string[] 
       inJava((type) => jsonTimeOf(type) !== undefined),
     ],
     [
+      "if one of these fields is a BigDecimal in Java, it arrives as the text of its number",
+      inJava((type) => type.kind !== "union" && type.logicalType === "decimal"),
+    ],
+    [
       "if Java renames, ignores or omits one of these fields, received values lack it",
       fieldsWith(root, (_, field) => isJava && field.default === undefined && !hasType(field.type, null)),
     ],

@@ -1,0 +1,212 @@
+// What a payload holds of a valid value. Consumers validate it again, so it has the input of each transform. Elsewhere
+// it has the validator's output, with the defaults and without the stripped keys.
+import { isBytes, isDate } from "@pulsewire/runtime";
+import { collectionData, differences, isCopy, type Path } from "../json/differences.ts";
+import { checkValueDepth, DEPTH_MAX } from "../limits.ts";
+import { misfitError } from "../misfit.ts";
+import { classOf, fieldOf, isObject, setOwn } from "../plain-data.ts";
+import { itemAt, type Member, membersOf, narrowing, oncePerShape, unionOf } from "./alternatives.ts";
+import type { ListShape, MapShape, ObjectShape, Shape } from "./shape.ts";
+
+// The kinds of choices, in the order in which the writer reverses those that a consumer would not get back.
+/** The output of a hidden part, or a default or a coercion that has passed through a transform. */
+const INDIRECT = 0;
+/** Any other output that differs from its input. It can be invalid, as zod's defaults can. */
+const OUTPUT = 1;
+/** A key that the output lacks, but that a hidden part or a union can need. */
+const STRIPPED = 2;
+/** The input of a transform. It needs no check. */
+export const INPUT = 3;
+
+/** A place at which the input and the output differ. */
+export interface Choice {
+  readonly kind: number;
+  readonly path: Path;
+}
+
+/** The state of one pass over a value. */
+export interface Pass {
+  readonly path: PropertyKey[];
+  readonly choices: Choice[];
+  /** The `nameOf` each choice that takes the other side. Without it, the pass records only its `doubts`. */
+  readonly reversed: ReadonlySet<string> | undefined;
+  /** The transforms that get their whole input, so that their results need no comparison. */
+  readonly settled: Path[];
+  /** The number of places at which only reading the payload shows what a consumer gets. */
+  doubts: number;
+  /** Whether the value had a JSON form, which the writer has then read. */
+  wasRead?: boolean;
+}
+
+/** `within` says what the validator can do to the parts around this one. */
+export type PayloadValue = (input: unknown, output: unknown, pass: Pass, within?: Member["mark"]) => unknown;
+
+/** Returns a text that starts with that of each enclosing place. The items of a list share it. */
+export function placeOf(path: Path): string {
+  return path.map((key) => (typeof key === "string" ? `${key}.` : "")).join("");
+}
+
+export function nameOf({ kind, path }: Choice): string {
+  return kind + placeOf(path);
+}
+
+const NOTHING: Shape = { kind: "union", members: [] };
+
+export function payloadValue(root: Shape): PayloadValue {
+  const stepOf = oncePerShape((shape: Shape): PayloadValue => {
+    const all = membersOf(shape, true);
+    const narrow = oncePerShape((kind: string) => narrowing(all.filter(({ shape }) => takes(shape, kind))));
+    const planOf = oncePerShape((members: readonly Member[]) => {
+      const marks = (members.every(({ shape }) => shape.kind === "undefined") ? all : members).map(({ mark }) => mark);
+      return { mark: marks.find((mark) => mark === "transform") ?? marks.find(Boolean), parts: partsOf(members) };
+    });
+    const [only] = all;
+    const scalar =
+      all.length === 1 && ["string", "number", "boolean"].find((kind) => !only?.isHidden && takes(only!.shape, kind));
+    return (input, output, pass, outer) => {
+      if (typeof input === scalar && (outer ?? only?.mark) === "transform" && !pass.reversed) return input;
+      if (input === output || isCopy(input, output)) return output;
+      const members = narrow(kindOf(input))(input);
+      const { mark, parts } = planOf(members);
+      const { doubts } = pass;
+      const starts = mark === "transform" && outer !== mark;
+      const within = starts ? (chooses(INPUT, pass) ? mark : "hidden") : (outer ?? mark);
+      const isKept = within === "transform";
+      let value = typeof input === "object" ? parts(input, output, pass, within) : undefined;
+      if (value === undefined) {
+        const fits = members.length > 0 || input === undefined;
+        // A consumer could compute another default, and other languages need the result of a coercion.
+        const needsOutput =
+          !isKept ||
+          ((!fits || (input ?? null) === null) &&
+            output !== undefined &&
+            (isDate(output) || narrow(kindOf(output))(output).length > 0));
+        if (!fits) pass.doubts++;
+        value = needsOutput && isData(output, 0) && chooses(within ? INDIRECT : OUTPUT, pass) ? output : input;
+        // Many validators return a copy of a date.
+        if (isDate(input) && fits && differences(input, value).length === 0) pass.doubts = doubts;
+      }
+      if (pass.reversed && isKept && outer === undefined && pass.doubts === doubts) pass.settled.push([...pass.path]);
+      return value;
+    };
+  });
+
+  /** The function returns `undefined` unless the input has parts that correspond to those of the output. */
+  function partsOf(members: readonly Member[]): PayloadValue {
+    const shapes = members.map(({ shape }) => shape);
+    const open = shapes.filter(({ kind }) => kind === "any" || kind === "hidden");
+    const isOpen = open.length > 0 || shapes.length === 0 || members.some(({ isHidden }) => isHidden);
+    const under = <S>(partOf: (shape: S) => Shape | undefined): Shape => {
+      const found = shapes.flatMap((shape) => partOf(shape as S) ?? []).concat(open);
+      return found.length > 0 ? unionOf(found) : NOTHING;
+    };
+    const rest = under<ObjectShape>(({ items }) => items);
+    const names = shapes.flatMap((shape) => (shape as ObjectShape).fields ?? []).map(({ name }) => name);
+    const fields = new Map(
+      names.map((key) => [
+        key,
+        under<ObjectShape>(({ fields, items }) => fields?.find(({ name }) => name === key)?.shape ?? items),
+      ]),
+    );
+    const pair: Shape = { kind: "array", first: [under<MapShape>(({ keys }) => keys)], items: rest };
+    const item = under<ListShape>(({ first = [], items = [], last = [] }) => unionOf(first.concat(items, last)));
+
+    /** Returns whether the content of an object can have moved into an instance, where no comparison sees it. */
+    const isWrapped = (input: object, output: object): boolean =>
+      isPlain(output)
+        ? Object.keys(output).some((key) => !(fields.has(key) || key in input || isData(output[key as never], 0)))
+        : input.constructor !== output.constructor;
+
+    return (input, output, pass, within) => {
+      const { path } = pass;
+      const kind = kindOf(input);
+      const isAlike = kind === kindOf(output);
+      // A transform can lack its mark, as at the root of valibot's `toStandardJsonSchema`.
+      if (isAlike ? kind === "object" && isWrapped(input as object, output as object) : !within) within = "transform";
+      const isKept = within === "transform";
+      if (isKept ? isOpen : !isAlike) return undefined;
+      checkValueDepth(path.length);
+      if (kind === "object") {
+        const given = input as Record<string, unknown>;
+        const made = (isAlike ? output : {}) as typeof given;
+        const first = isKept ? given : made;
+        const result = { ...first };
+        const put = (key: string, part: unknown, other: unknown): void => {
+          if (part !== other) {
+            path.push(key);
+            const field = fields.get(key);
+            if (key === "__proto__" && isAlike && other === undefined)
+              throw misfitError({ path, problem: "is a key that the validator drops" });
+            if (field || (isKept ? rest !== NOTHING : other !== undefined))
+              part = stepOf(field ?? rest)(part, other, pass, within);
+            else if (
+              within === "hidden" || shapes.length !== 1
+                ? chooses(STRIPPED, pass)
+                : rest === NOTHING || chooses(INDIRECT, pass)
+            )
+              part = undefined;
+            path.pop();
+          }
+          if (part === undefined) delete result[key];
+          else setOwn(result, key, part);
+        };
+        for (const key in result) if (given[key] !== made[key]) put(key, fieldOf(given, key), fieldOf(made, key));
+        for (const key of isKept ? names : Object.keys(given))
+          if (!Object.hasOwn(first, key)) put(key, fieldOf(given, key), fieldOf(made, key));
+        return result;
+      }
+      if (kind !== "array" && kind !== "set" && kind !== "map") return undefined;
+      const given = [...(input as unknown[])];
+      const made = isAlike ? [...(output as unknown[])] : [];
+      // Transforms can merge the items of a set.
+      const isPaired = given.length === made.length;
+      if (!isPaired && !isKept && (kind === "array" || within)) return undefined;
+      const items = given.map((part, i) => {
+        const shape =
+          kind === "map" ? pair : (shapes.length === 1 && itemAt(shapes[0] as ListShape, i, given.length)) || item;
+        path.push(i);
+        const value = stepOf(shape)(part, isPaired ? made[i] : undefined, pass, isPaired ? within : "transform");
+        path.pop();
+        return value;
+      });
+      return kind === "array" ? items : kind === "set" ? new Set(items) : new Map(items as [unknown, unknown][]);
+    };
+  }
+
+  return stepOf(root);
+}
+
+/** Records a choice, and returns whether it takes its usual side. */
+function chooses(kind: number, pass: Pass): boolean {
+  const choice = { kind, path: [...pass.path] };
+  const isUsual = !pass.reversed?.has(nameOf(choice));
+  if (isUsual && pass.reversed) pass.choices.push(choice);
+  if (isUsual && kind !== INPUT) pass.doubts++;
+  return isUsual;
+}
+
+function kindOf(value: unknown): string {
+  if (typeof value !== "object") return typeof value;
+  if (Array.isArray(value)) return "array";
+  return isObject(value) ? "object" : isBytes(value) ? "bytes" : classOf(value).toLowerCase();
+}
+
+function takes({ kind }: Shape, own: string): boolean {
+  return kind === "any" || kind === "hidden" || kind.replace(/^(int|long|double)$/, "number") === own;
+}
+
+/** Returns whether an object has no class. It can belong to another realm. */
+function isPlain(value: unknown): boolean {
+  return !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) && typeof (value as Date).toJSON !== "function";
+}
+
+/** Returns whether a value contains no instance of an unknown class, whose JSON can hide its content. */
+function isData(value: unknown, depth: number): boolean {
+  if (typeof value !== "object" || value === null || isDate(value) || isBytes(value)) return true;
+  const data = collectionData(value) ?? value;
+  return (
+    depth < DEPTH_MAX &&
+    (Array.isArray(data) || isPlain(data)) &&
+    Object.values(data).every((part) => isData(part, depth + 1))
+  );
+}
