@@ -11,6 +11,7 @@ import { z } from "zod";
 import * as mini from "zod/mini";
 import { z as z3 } from "zod/v3";
 import { z as z324 } from "zod3";
+import { Secret } from "./model.ts";
 
 /** Validators by their names, each followed by valid values. */
 type Table<Node> = Record<string, [Node, ...unknown[]]>;
@@ -58,6 +59,28 @@ function everyZod(zod: unknown): Table<z.ZodType> {
       { at: 5, n: 5, x: true },
     ],
     "a transform": [Z.string().transform((text) => text.length), "abc"],
+    "a transform that throws on its result": [Z.string().transform(decodeURIComponent), "50%25%20off", "a%20b"],
+    "a transform to a secret": [Z.string().transform((text) => new Secret(text)), "481516"],
+    "a hidden transform to a secret": [Z.unknown().transform((part) => [new Secret(part)]), "481516", { a: 1 }],
+    "a transform of keys": [
+      Z.record(
+        Z.string().transform((key) => `x-${key}`),
+        Z.string().transform(Number),
+      ),
+      { a: "1" },
+    ],
+    "a transform of dates and text": [Z.union([Z.string(), Z.date()]).transform((time) => new Date(time)), at, iso],
+    "a transform of NaN": [Z.union([Z.nan(), Z.number()]).transform((n) => n || 0), Number.NaN, 2],
+    "a transform under catch": [
+      Z.object({ a: Z.string(), n: Z.string().transform(Number) }).catch({ a: "", n: 0 }),
+      { a: 1, n: "7" },
+    ],
+    "a transform of one member": [Z.union([shared.strict().transform(() => 1), shared]), { at }, { at, other: 1 }],
+    "a preprocessor that throws on its result": [
+      Z.preprocess((text) => (text as string).split(","), Z.array(Z.string())),
+      "a,b",
+    ],
+    "a preprocessor to a number": [Z.preprocess(Number, Z.number()), "5"],
     "a pipe": [Z.string().pipe(Z.coerce.date()), iso],
     preprocess: [
       Z.preprocess((value) => value, Z.object({ at: Z.date(), n: Z.bigint(), text: Z.string() })),
@@ -133,6 +156,7 @@ function zod4(): Table<z.ZodType> {
       z.codec(z.iso.datetime(), z.date(), { decode: (text) => new Date(text), encode: (date) => date.toISOString() }),
       iso,
     ],
+    overwrite: [z.number().overwrite((n) => n * 2), 2],
     stringbool: [z.stringbool(), "yes"],
     prefault: [z.object({ n: z.string().transform(Number).prefault("1") }), {}, { n: "2" }],
     "a template literal": [z.templateLiteral(["id-", z.int()]), "id-1"],
@@ -209,6 +233,7 @@ const effect3: Table<E3.Schema.AnyNoContext> = {
     E3.Struct({ at: E3.Date, n: E3.BigInt, b: E3.Uint8ArrayFromBase64, set: E3.Set(E3.DateFromSelf) }),
     { at: iso, n: "5", b: "AQID", set: [at] },
   ],
+  "a decimal": [E3.BigDecimal, "19.99"],
   "a class": [Stamp3, { _tag: "Stamp", at }],
   "an option": [E3.OptionFromNullOr(E3.ValidDateFromSelf), at, null],
   "a renamed key": [E3.Struct({ at: E3.propertySignature(E3.DateFromSelf).pipe(E3.fromKey("when")) }), { when: at }],

@@ -36,6 +36,18 @@ describe.each([...LIBRARIES, CHANGING])("$name", ({ name, lacks, render }) => {
     }
   });
 
+  it.each(seeds(20))("applies each transform once to what was sent, seed %i", (seed) => {
+    const generator = new Generator(seed, `transforms of ${name}`, lacks);
+    const model = generator.transformed(generator.root());
+    print([{ edit: "validator", model }]);
+    const validator = render(model);
+    const schema = jsonSchema(validator);
+    for (let i = 0; i < 20; i++) {
+      const value = generator.value(model);
+      deepStrictEqual({ value: schema.decode(schema.encode(value)!) }, outputOf(validator, value));
+    }
+  });
+
   it.each(seeds(3))("accepts a chain of harmless edits and its rollback, seed %i", async (seed) => {
     const generator = new Generator(seed, `edits of ${name}`, lacks);
     const versions = history(generator.root(), 4, generator);

@@ -4,13 +4,14 @@ import { type } from "arktype";
 import { type as type2 } from "arktype2";
 import { succeed } from "effect/Effect";
 import * as Effect4 from "effect/Schema";
+import { transform } from "effect/SchemaTransformation";
 import * as Effect3 from "effect3/Schema";
 import * as v from "valibot";
 import { z } from "zod";
 import * as mini from "zod/mini";
 import { z as z3 } from "zod/v3";
 import { z as z324 } from "zod3";
-import { type Feature, type Model, partsOf, type Scalar } from "./model.ts";
+import { type Feature, type Model, partsOf, type Scalar, Secret } from "./model.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: The types of generated validators are only known at run time.
 type Untyped = any;
@@ -28,7 +29,8 @@ type Wrapper =
   | "tree";
 
 /** How a library writes each kind of model. */
-interface Words extends Record<Scalar, unknown>, Record<Wrapper, (part: Untyped) => unknown> {
+interface Words extends Record<Exclude<Scalar, "escaped">, unknown>, Record<Wrapper, (part: Untyped) => unknown> {
+  transform(part: Untyped, change: (value: Untyped) => unknown): unknown;
   set?(item: Untyped): unknown;
   map?(key: Untyped, item: Untyped): unknown;
   events?(members: Untyped): unknown;
@@ -61,6 +63,7 @@ function zod(z: Untyped): Words {
     bytes: z.instanceof(Uint8Array),
     unknown: z.unknown(),
     enum: (values) => (values.length === 1 ? z.literal(values[0]) : z.enum(values)),
+    transform: (part, change) => (isMini ? z.pipe(part, z.transform(change)) : part.transform(change)),
     array: z.array,
     set: z.set,
     map: z.map,
@@ -88,6 +91,7 @@ const valibot: Words = {
   bytes: v.instance(Uint8Array),
   unknown: v.unknown(),
   enum: (values) => (values.length === 1 ? v.literal(values[0]) : v.picklist(values)),
+  transform: (part, change) => v.pipe(part, v.transform(change)),
   array: v.array,
   set: v.set,
   map: v.map,
@@ -115,6 +119,7 @@ function arktype(type: Untyped): Words {
     bytes: type.instanceOf(Uint8Array),
     unknown: type.unknown,
     enum: (values) => type.enumerated(...values),
+    transform: (part, change) => part.pipe(change),
     array: (item) => item.array(),
     record: (item) => type({ "[string]": item }),
     nullable: (item) => item.or("null"),
@@ -141,6 +146,10 @@ function effect(S: Untyped): Words {
     bytes: is3 ? S.Uint8ArrayFromSelf : S.Uint8Array,
     unknown: S.Unknown,
     enum: (values) => (is3 ? S.Literal(...values) : S.Literals(values)),
+    transform: (part, decode) =>
+      is3
+        ? S.transform(part, S.Unknown, { decode, encode: String })
+        : part.pipe(S.decodeTo(S.Unknown, transform({ decode, encode: String }))),
     array: S.Array,
     nullable: S.NullOr,
     optional: S.optional,
@@ -159,6 +168,10 @@ function effect(S: Untyped): Words {
 function written(model: Model, words: Words): unknown {
   const parts = partsOf(model).map((part) => written(part, words));
   switch (model.kind) {
+    case "escaped":
+      return words.transform(words.string, decodeURIComponent);
+    case "sealed":
+      return words.transform(parts[0], (content) => new Secret(content));
     case "enum":
       return words.enum(model.values);
     case "object":

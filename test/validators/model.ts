@@ -3,6 +3,7 @@ import { createSeededRandom, type Random } from "@pulsewire/runtime";
 export type Scalar =
   | "string"
   | "checked"
+  | "escaped"
   | "boolean"
   | "int"
   | "long"
@@ -12,11 +13,14 @@ export type Scalar =
   | "bytes"
   | "unknown";
 
-/** A validator, independent of a library. A `checked` string has a refinement, and an `int` has bounds. */
+/**
+ * A validator, independent of a library. A `checked` string has a refinement, and an `int` has bounds. Transforms
+ * decode an `escaped` string, and wrap a `sealed` value in a `Secret`.
+ */
 export type Model =
   | { kind: Scalar }
   | { kind: "enum"; values: string[] }
-  | { kind: "array" | "set" | "record" | "nullable" | "tree"; parts: [Model] }
+  | { kind: "array" | "set" | "record" | "nullable" | "tree" | "sealed"; parts: [Model] }
   | { kind: "map"; parts: [Model, Model] }
   | { kind: "tuple" | "union"; parts: Model[] }
   | { kind: "events"; parts: ObjectModel[]; isDiscriminated: boolean }
@@ -71,6 +75,7 @@ const TEXTS = [
 const VALUES: Record<Scalar, readonly unknown[]> = {
   string: TEXTS,
   checked: TEXTS,
+  escaped: ["", "red%20shoes", "50%25%20off", "%2541"],
   boolean: [true, false],
   int: [0, 7, 100],
   long: [0, 7, 2 ** 31, 1_767_323_045_000, Number.MAX_SAFE_INTEGER],
@@ -80,6 +85,19 @@ const VALUES: Record<Scalar, readonly unknown[]> = {
   bytes: [[], [0], [1, 2, 3], [255, 254, 0, 34]].map((bytes) => new Uint8Array(bytes)),
   unknown: [null, 2, "2026-01-02T03:04:05.000Z", ["AQID", 1.5], { a: { b: null } }],
 };
+
+/** Hides its content from JSON. */
+export class Secret {
+  readonly content: unknown;
+
+  constructor(content: unknown) {
+    this.content = content;
+  }
+
+  toJSON(): string {
+    return "<hidden>";
+  }
+}
 
 /** Generates models and their values from a seed. */
 export class Generator {
@@ -172,6 +190,19 @@ export class Generator {
     return event;
   }
 
+  /** Returns a model in which some parts have transforms. */
+  transformed(model: Model, isMember = false): Model {
+    const copy = structuredClone(model);
+    if (copy.kind === "object") {
+      for (const field of copy.fields)
+        if (field.name !== "type" && field.presence !== "defaulted") field.model = this.transformed(field.model);
+    } else if ("parts" in copy) {
+      (copy.parts as Model[]) = copy.parts.map((part) => this.transformed(part, copy.kind === "events"));
+    }
+    if (copy.kind === "string" && this.pick([true, false])) return { kind: "escaped" };
+    return isMember || this.#random.integer(4) > 0 ? copy : { kind: "sealed", parts: [copy] };
+  }
+
   value(model: Model): unknown {
     const values = (part: Model): unknown[] => this.#some(0, 3, () => this.value(part));
     switch (model.kind) {
@@ -191,6 +222,7 @@ export class Generator {
         return { value: this.value(model.parts[0]), children: this.#some(0, 1, () => this.value(model)) };
       case "tuple":
         return model.parts.map((part) => this.value(part));
+      case "sealed":
       case "union":
       case "events":
         return this.value(this.pick(model.parts));

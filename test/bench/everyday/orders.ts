@@ -72,6 +72,24 @@ export function orderValues(value: string | undefined): Values<Order> {
   };
 }
 
+/** An order that arrives with its time in seconds and its prices in cents. */
+export const PricedOrder = Order.extend({
+  placedAt: z.number().transform((ms) => Math.floor(ms / 1000)),
+  items: z.array(Order.shape.items.element.extend({ price: z.number().transform((price) => Math.round(price * 100)) })),
+});
+
+export function pricedValues(): Values<Order> {
+  return {
+    all: orders,
+    write(order) {
+      PricedOrder.parse(order);
+      return JSON.stringify(order);
+    },
+    read: (text) => PricedOrder.parse(JSON.parse(text)),
+    isWhole: ({ items, placedAt }) => items.length === 6 && placedAt > 1e9 && placedAt < 1e10,
+  };
+}
+
 export function assertUnchanged(isWhole: boolean, type: string | undefined): void {
   if (!isWhole || type !== ORDER_TYPE) throw new Error("a message has changed");
 }

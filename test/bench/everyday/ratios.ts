@@ -29,6 +29,7 @@ export const RATIOS: readonly Ratio[] = [
   { row: "typed service", to: ["official, typed service by hand"], measure: BOTH, required: 0.33, target: 0.25 },
   { row: "typed service", to: ["Java", "Go"], measure: BOTH, required: false, target: 1 },
   { row: "jsonSchema(zod)", to: ["JSON and zod by hand"], measure: BOTH, required: 1.3, target: 1.3 },
+  { row: "jsonSchema(transforms)", to: ["transforms by hand"], measure: BOTH, required: 1.3, target: 1.3 },
   { row: "jsonSchema(union of events)", to: ["union of events by hand"], measure: BOTH, required: 1.3, target: 1.3 },
   { row: KEY_BATCHES, to: ["bytes"], measure: "send", required: 2, target: 1.5 },
   { row: KEY_BATCHES, to: ["bytes"], measure: "server", required: 3, target: 2 },

@@ -10,6 +10,8 @@ export interface Row {
   readonly value?: "hand" | "hand-zod" | "zod" | "definition" | "avro";
   /** Sends a union of ten events with dates and bigints instead of orders. */
   readonly events?: true;
+  /** The validator of the orders transforms the time and each price. */
+  readonly transforms?: true;
   /** Default: loops of `send`, and one of `receive` and `acknowledge`. */
   readonly way?: "run" | "rxjs";
   readonly type?: "Shared" | "Key_Shared";
@@ -56,6 +58,8 @@ export const ROWS = {
   "JSON by hand": { value: "hand" },
   "JSON and zod by hand": { value: "hand-zod" },
   "jsonSchema(zod)": { value: "zod" },
+  "transforms by hand": { value: "hand-zod", transforms: true },
+  "jsonSchema(transforms)": { value: "zod", transforms: true },
   "union of events by hand": { value: "hand-zod", events: true },
   "jsonSchema(union of events)": { value: "zod", events: true },
   "jsonSchema(definition)": { value: "definition" },

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import * as today from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { beforeAll, describe, expect, it } from "vitest";
+import { z } from "zod";
 import { forSuite } from "../../suite.ts";
 import { history } from "../../validators/edits.ts";
 import { EXAMPLES } from "../../validators/examples.ts";
@@ -64,7 +65,10 @@ it("sends the examples to topics that ef05bc8 has registered", async () => {
     await using consumer = await client.subscribe({ ...options, subscription: "s" });
     await using producer = await client.createProducer(options);
     for (const value of values) {
-      for (const writer of attempt(() => schema.encode(value)) ? [old, producer] : [producer]) {
+      // The release has stored the mask of a secret.
+      for (const writer of !name.includes("secret") && attempt(() => schema.encode(value))
+        ? [old, producer]
+        : [producer]) {
         await writer.send({ value });
         expect.soft({ value: (await consumer.receive(RECEIVE_MS)).value }, name).toEqual(outputOf(validator, value));
       }
@@ -140,6 +144,59 @@ describe.each(DESCRIBING)("ef05bc8 with $name", (library) => {
     workers.push(await start(oldClient, first, old.validator));
     for (const worker of workers) {
       if (outputOf(worker.validator, values[0])) await send(worker, values[0]);
+    }
+  });
+});
+
+describe.each(["0.1.0+ef05bc8", "0.2.0"])("beside %s", (release) => {
+  let old: typeof today;
+  beforeAll(async () => {
+    old = release === "0.2.0" ? await releasedClient(release) : released;
+  });
+
+  it("reads the payloads of the examples in both directions", () => {
+    for (const { name, validator, values } of EXAMPLES) {
+      const theirs = attempt(() => old.jsonSchema(validator));
+      const ours = today.jsonSchema(validator);
+      for (const value of values) {
+        const expected = outputOf(validator, value)!.value;
+        const payload = attempt(() => theirs?.encode(value));
+        if (
+          !payload ||
+          !isDeepStrictEqual(
+            attempt(() => theirs!.decode(payload)),
+            expected,
+          )
+        )
+          continue;
+        expect.soft([ours.decode(payload), theirs!.decode(ours.encode(value)!)], name).toEqual([expected, expected]);
+      }
+    }
+  });
+
+  it.each([{}, { dialect: "java" }, { dialect: "python" }] as const)("shares a topic with %j", async (options) => {
+    const validator = z.object({ id: z.string(), cents: z.number().transform((euros) => euros * 100) });
+    // Pulsar refuses the required fields of ef05bc8 after the nullable ones of a dialect.
+    const canFollow = release === "0.2.0" || !("dialect" in options);
+    for (const order of canFollow
+      ? [
+          [old, today],
+          [today, old],
+        ]
+      : [[old, today, old]]) {
+      await using oldClient = new old.PulsarClient({ serviceUrl: broker().serviceUrl });
+      await using newClient = new today.PulsarClient({ serviceUrl: broker().serviceUrl });
+      const topic = newTopic();
+      const consumers = [];
+      for (const [i, side] of order.entries()) {
+        const client = side === old ? oldClient : newClient;
+        const place = { topic, schema: side.jsonSchema(validator, options) };
+        await (await client.createProducer(place)).send({ value: { id: "a", cents: 2 } });
+        consumers.push(await client.subscribe({ ...place, subscription: `s${i}`, initialPosition: "Earliest" }));
+      }
+      for (const consumer of consumers) {
+        for (const _ of order) expect((await consumer.receive(RECEIVE_MS)).value).toEqual({ id: "a", cents: 200 });
+      }
     }
   });
 });

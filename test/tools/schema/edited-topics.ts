@@ -16,6 +16,8 @@ import { z } from "zod";
 type AnySchema = Schema<never, unknown> | undefined;
 
 const json = (fields: z.ZodRawShape = {}) => jsonSchema(z.object({ id: z.string(), ...fields }));
+const java = (...names: string[]) =>
+  jsonSchema(z.object(Object.fromEntries(names.map((name) => [name, z.string()]))), { dialect: "java" });
 const record = (...fields: object[]) => ({
   type: "record",
   name: "Order",
@@ -40,6 +42,10 @@ const EDITS: Record<string, [before: AnySchema | "unused", after: AnySchema]> = 
   required: [json(), json({ count: z.number() })],
   tightened: [json({ count: z.number().optional() }), json({ count: z.number() })],
   dropped: [json({ count: z.number() }), json()],
+  relaxed: [json(), json({ id: z.string().optional() })],
+  "dialect-renamed": [java("id"), java("key")],
+  "dialect-dropped": [java("id", "key"), java("id")],
+  "dialect-defined": [java("id"), jsonSchema({ definition: record() })],
   retyped: [json({ count: z.number() }), json({ count: z.string() })],
   widened: [json({ count: z.int32() }), json({ count: z.int() })],
   member: [jsonSchema(z.union([placed, paid])), jsonSchema(z.union([placed, paid, lost]))],
