@@ -59,7 +59,7 @@ export { compareDecimals, logicalTextOf, type TimeType, timeTypeOf } from "./log
 export { LogicalValue, logicalValue } from "./logical-value.ts";
 export { fail, type Misfit, misfitError, mustBe, namesOf } from "./misfit.ts";
 export { type Convert, type Notation, SAFE_LONG, type ValueForms } from "./notation.ts";
-export { type AvroRules, type ParseOptions, parseAvro } from "./parse.ts";
+export { type AvroRules, type ParseOptions, parseAvro, parseUnchecked } from "./parse.ts";
 export { classOf, fieldOf, isFloat, isInt, isLong, isObject, isUnicode, setOwn } from "./plain-data.ts";
 export { hasDates, type Meaning, ProgramNotation, type ProgramOptions } from "./program-notation.ts";
 export { type ReadProblem, readProblems } from "./read-problems.ts";

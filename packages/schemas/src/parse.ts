@@ -24,11 +24,6 @@ export interface ParseOptions extends AvroRules {
   readonly checkDefaults?: boolean;
   /** Accepts any name, repeated types and `{"type": {…}}`, for definitions that are stored already. Default: false. */
   readonly lenient?: boolean;
-  /**
-   * Accepts flaws that do not prevent the encoding of values, and leaves them to the broker: a missing name, a repeated
-   * branch, and an invalid order, alias or default. Default: false.
-   */
-  readonly ignoresFlaws?: boolean;
   /** Whether the types have no `logicalType`, so that their values are raw. Default: false. */
   readonly ignoresLogicalTypes?: boolean;
   /** The namespace that encloses the definition. Default: none. */
@@ -53,19 +48,100 @@ const JAVA_DOUBLE = /^[+-]?(?:NaN|Infinity|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d
  * above a limit.
  */
 export function parseAvro(text: string, options: ParseOptions = {}): AvroType {
-  return new Parser(options).definition(parseJson(text));
+  return new Parser(options, new Checks(options)).definition(parseJson(text));
+}
+
+/**
+ * Parses leniently, and leaves to the broker the flaws that do not prevent the encoding of values: a missing name, a
+ * repeated branch, and an invalid order, alias or default. Throws as `parseAvro` does.
+ */
+export function parseUnchecked(text: string, namespace: string): AvroType {
+  return new Parser({ lenient: true, namespace }).definition(parseJson(text));
+}
+
+/** The rules that a broker applies, and that a client does not need. Each throws a `TypeError`. */
+class Checks {
+  readonly #options: ParseOptions;
+  readonly #unfinished = new Set<AvroType>();
+  readonly #fields: AvroField[] = [];
+
+  constructor(options: ParseOptions) {
+    this.#options = options;
+  }
+
+  name(name: string): void {
+    if (this.#options.lenient || NAME.test(name)) return;
+    throw new TypeError(
+      `the name ${quoted(name)} must consist of letters, digits, _ and $, and not start with a digit`,
+    );
+  }
+
+  namespace(fullName: string): void {
+    if (!this.#options.allowsAnyNamespace) for (const part of fullName.split(".")) this.name(part);
+  }
+
+  union(branches: readonly AvroType[]): void {
+    const repeated = repeatedName(branches.map(branchName));
+    if (repeated !== undefined) throw new TypeError(`a union contains ${quoted(repeated)} twice`);
+  }
+
+  symbol(subject: string, symbols: readonly string[], written: string | undefined): void {
+    if (written !== undefined && !symbols.includes(written))
+      throw new TypeError(`${subject} has no symbol ${quoted(written)}, which is its default`);
+  }
+
+  open(record: AvroRecord): void {
+    this.#unfinished.add(record);
+  }
+
+  close(record: AvroRecord): void {
+    this.#unfinished.delete(record);
+    const repeated = repeatedName(record.fields.map(({ name }) => name));
+    if (repeated === undefined || this.#options.lenient) return;
+    throw new TypeError(`the record ${quoted(record.fullName)} has the field ${quoted(repeated)} twice`);
+  }
+
+  /** Java checks a default twice: now, and at the `end`, when it knows all types. */
+  field(field: AvroField, work: WorkLimit): void {
+    this.#default(field, work);
+    this.#fields.push(field);
+  }
+
+  end(work: WorkLimit): void {
+    for (const field of this.#fields) this.#default(field, work);
+  }
+
+  repeated(first: AvroNamedType, again: AvroNamedType): void {
+    if (!this.#options.lenient && !this.#mayRepeat(first, again))
+      throw new TypeError(`the type ${quoted(again.fullName)} is defined twice`);
+  }
+
+  #default(field: AvroField, work: WorkLimit): void {
+    const { checkDefaults, defaultsToFirstBranch = false } = this.#options;
+    if (!checkDefaults) return;
+    const why = whyInvalidDefault(field, this.#unfinished, work, defaultsToFirstBranch);
+    if (why !== undefined) throw new TypeError(why);
+  }
+
+  /** Java compares a repeated type with the first one before it has read the fields and properties of the repetition. */
+  #mayRepeat(first: AvroNamedType, again: AvroNamedType): boolean {
+    if (first.kind === "record") return again.kind === "record" && this.#unfinished.has(first);
+    if (!sameJson(first.properties, NO_PROPERTIES)) return false;
+    if (first.kind === "fixed") return again.kind === "fixed" && first.size === again.size;
+    return again.kind === "enum" && sameJson(first.symbols, again.symbols);
+  }
 }
 
 class Parser {
   readonly #options: ParseOptions;
+  readonly #checks: Checks | undefined;
   readonly #defined = new Map<string, AvroNamedType>();
   /** Stand-ins for types that are used before their definition. The definition fills the same object. */
   readonly #expected = new Map<string, AvroRecord>();
-  readonly #unfinished = new Set<AvroType>();
-  readonly #fields: AvroField[] = [];
   readonly #work = new WorkLimit();
 
-  constructor(options: ParseOptions) {
+  constructor(options: ParseOptions, checks?: Checks) {
+    this.#checks = checks;
     this.#options = options;
   }
 
@@ -73,11 +149,11 @@ class Parser {
     const type = this.#type(json, this.#options.namespace ?? "");
     for (const [name, standIn] of this.#expected) {
       // A name that the enclosing namespace lacks can mean a type without a namespace.
-      const meant = this.#options.ignoresFlaws ? this.#defined.get(standIn.name.replace(/^\./, "")) : undefined;
+      const meant = this.#checks === undefined ? this.#defined.get(standIn.name.replace(/^\./, "")) : undefined;
       if (meant === undefined) throw new TypeError(`the type ${quoted(name)} is not defined`);
       Object.assign(standIn, meant);
     }
-    for (const field of this.#fields) this.#checkDefault(field);
+    this.#checks?.end(this.#work);
     return type;
   }
 
@@ -86,8 +162,7 @@ class Parser {
     if (isJsonArray(json)) {
       const branches = json.map((branch) => this.#type(branch, namespace));
       if (branches.some(({ kind }) => kind === "union")) throw new TypeError("a union must not contain another union");
-      const repeated = this.#options.ignoresFlaws ? undefined : repeatedName(branches.map(branchName));
-      if (repeated !== undefined) throw new TypeError(`a union contains ${quoted(repeated)} twice`);
+      this.#checks?.union(branches);
       return { kind: "union", branches };
     }
     if (!isJsonObject(json)) throw new TypeError(`a type must be a name, a list or an object, not ${quoted(json)}`);
@@ -126,12 +201,10 @@ class Parser {
   #record(json: JsonObject, enclosing: string): AvroRecord {
     const fields: AvroField[] = [];
     const record = this.#define({ kind: "record", fields, ...this.#names(json, enclosing), ...annotations(json) });
-    this.#unfinished.add(record);
+    this.#checks?.open(record);
     for (const field of requiredList(json, "fields")) fields.push(this.#field(field, record.namespace));
-    this.#unfinished.delete(record);
-    const repeated = repeatedName(fields.map(({ name }) => name));
-    if (repeated === undefined || this.#options.lenient) return record;
-    throw new TypeError(`the record ${quoted(record.fullName)} has the field ${quoted(repeated)} twice`);
+    this.#checks?.close(record);
+    return record;
   }
 
   #field(json: Json, namespace: string): AvroField {
@@ -147,9 +220,7 @@ class Parser {
       doc: optionalText(json, "doc"),
       properties: annotations(json, FIELD_KEYS).properties,
     };
-    // Java checks a default twice: now, and when it knows all types.
-    this.#checkDefault(field);
-    this.#fields.push(field);
+    this.#checks?.field(field, this.#work);
     return field;
   }
 
@@ -157,16 +228,9 @@ class Parser {
     try {
       return read();
     } catch (error) {
-      if (this.#options.ignoresFlaws) return undefined;
+      if (this.#checks === undefined) return undefined;
       throw error;
     }
-  }
-
-  #checkDefault(field: AvroField): void {
-    const { checkDefaults, defaultsToFirstBranch = false } = this.#options;
-    if (!checkDefaults) return;
-    const why = whyInvalidDefault(field, this.#unfinished, this.#work, defaultsToFirstBranch);
-    if (why !== undefined) throw new TypeError(why);
   }
 
   #enum(json: JsonObject, enclosing: string): AvroType {
@@ -177,9 +241,7 @@ class Parser {
     if (repeated !== undefined) throw new TypeError(`${subject} has the symbol ${quoted(repeated)} twice`);
     const written = optionalText(json, "default");
     const fallback = symbols.find((symbol) => symbol === written);
-    if (written !== undefined && fallback === undefined && !this.#options.ignoresFlaws) {
-      throw new TypeError(`${subject} has no symbol ${quoted(written)}, which is its default`);
-    }
+    this.#checks?.symbol(subject, symbols, written);
     return this.#define({ kind: "enum", symbols, default: fallback, ...names, ...annotations(json, ENUM_KEYS) });
   }
 
@@ -205,9 +267,7 @@ class Parser {
     if (name === undefined) return { name: "", namespace: enclosing, fullName: "", aliases: [], doc: undefined };
     const names = this.#qualified(name, optionalText(json, "namespace") ?? enclosing);
     if (isPrimitive(names.fullName)) throw new TypeError(`a type must not have the name ${quoted(names.fullName)}`);
-    if (names.namespace !== enclosing && !this.#options.allowsAnyNamespace) {
-      for (const part of names.fullName.split(".")) this.#checked(part);
-    }
+    if (names.namespace !== enclosing) this.#checks?.namespace(names.fullName);
     const aliases = (this.#unlessFlawed(() => aliasesOf(json)) ?? []).map(
       (alias) => this.#qualified(alias, names.namespace).fullName,
     );
@@ -229,32 +289,22 @@ class Parser {
   }
 
   #checked(name: string): string {
-    if (this.#options.lenient || NAME.test(name)) return fullNameOf("", name);
-    throw new TypeError(
-      `the name ${quoted(name)} must consist of letters, digits, _ and $, and not start with a digit`,
-    );
+    this.#checks?.name(name);
+    return fullNameOf("", name);
   }
 
   #define<T extends AvroNamedType>(type: T): T {
     const { fullName } = type;
     const earlier = this.#defined.get(fullName);
     if (earlier !== undefined) {
-      if (this.#options.lenient || this.#mayRepeat(earlier, type)) return type;
-      throw new TypeError(`the type ${quoted(fullName)} is defined twice`);
+      this.#checks?.repeated(earlier, type);
+      return type;
     }
     const defined = Object.assign(this.#expected.get(fullName) ?? {}, type);
     if (type.kind !== "record") Reflect.deleteProperty(defined, "fields");
     this.#expected.delete(fullName);
     this.#defined.set(fullName, defined);
     return defined;
-  }
-
-  /** Java compares a repeated type with the first one before it has read the fields and properties of the repetition. */
-  #mayRepeat(first: AvroNamedType, again: AvroNamedType): boolean {
-    if (first.kind === "record") return again.kind === "record" && this.#unfinished.has(first);
-    if (!sameJson(first.properties, NO_PROPERTIES)) return false;
-    if (first.kind === "fixed") return again.kind === "fixed" && first.size === again.size;
-    return again.kind === "enum" && sameJson(first.symbols, again.symbols);
   }
 }
 

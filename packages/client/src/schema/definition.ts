@@ -1,4 +1,4 @@
-import { type AvroType, parseAvro, repeatedName, typesIn, valueText } from "@pulsewire/schemas";
+import { type AvroType, parseUnchecked, repeatedName, typesIn, valueText } from "@pulsewire/schemas";
 import type { SchemaInfo } from "./schema-info.ts";
 
 /** Returns the text of a definition, in which a default can be a `bigint`. */
@@ -14,7 +14,7 @@ export function definitionText(definition: object | string): string {
 /** Parses every definition that a broker may have accepted. Throws if it describes no type. */
 export function definedType(definition: string | Uint8Array, namespace = ""): AvroType {
   const text = typeof definition === "string" ? definition : new TextDecoder().decode(definition);
-  const root = parseAvro(text, { lenient: true, ignoresFlaws: true, namespace });
+  const root = parseUnchecked(text, namespace);
   for (const type of typesIn(root)) {
     if (type.kind !== "record") continue;
     const repeated = repeatedName(type.fields.map(({ name }) => name));
