@@ -61,6 +61,10 @@ function everyZod(zod: unknown): Table<z.ZodType> {
     "a transform": [Z.string().transform((text) => text.length), "abc"],
     "a transform that throws on its result": [Z.string().transform(decodeURIComponent), "50%25%20off", "a%20b"],
     "a transform to a secret": [Z.string().transform((text) => new Secret(text)), "481516"],
+    "an object in a secret": [
+      Z.object({ content: Z.string().optional() }).transform(({ content }) => new Secret(`<${content}>`)),
+      {},
+    ],
     "a hidden transform to a secret": [Z.unknown().transform((part) => [new Secret(part)]), "481516", { a: 1 }],
     "a transform of keys": [
       Z.record(

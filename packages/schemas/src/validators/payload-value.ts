@@ -28,9 +28,9 @@ export interface Choice {
 export interface Pass {
   readonly path: PropertyKey[];
   readonly choices: Choice[];
-  /** The `nameOf` each choice that takes the other side. Without it, the pass records only its `doubts`. */
-  readonly reversed: ReadonlySet<string> | undefined;
-  /** The transforms that get their whole input, so that their results need no comparison. */
+  /** The `nameOf` each choice that takes the other side. */
+  readonly reversed: ReadonlySet<string>;
+  /** The transforms and hidden parts that get their whole input, so that their results need no comparison. */
   readonly settled: Path[];
   /** The number of places at which only reading the payload shows what a consumer gets. */
   doubts: number;
@@ -60,11 +60,7 @@ export function payloadValue(root: Shape): PayloadValue {
       const marks = (members.every(({ shape }) => shape.kind === "undefined") ? all : members).map(({ mark }) => mark);
       return { mark: marks.find((mark) => mark === "transform") ?? marks.find(Boolean), parts: partsOf(members) };
     });
-    const [only] = all;
-    const scalar =
-      all.length === 1 && ["string", "number", "boolean"].find((kind) => !only?.isHidden && takes(only!.shape, kind));
     return (input, output, pass, outer) => {
-      if (typeof input === scalar && (outer ?? only?.mark) === "transform" && !pass.reversed) return input;
       if (input === output || isCopy(input, output)) return output;
       const members = narrow(kindOf(input))(input);
       const { mark, parts } = planOf(members);
@@ -86,7 +82,8 @@ export function payloadValue(root: Shape): PayloadValue {
         // Many validators return a copy of a date.
         if (isDate(input) && fits && differences(input, value).length === 0) pass.doubts = doubts;
       }
-      if (pass.reversed && isKept && outer === undefined && pass.doubts === doubts) pass.settled.push([...pass.path]);
+      if ((isKept || (mark && value === input)) && outer === undefined && pass.doubts === doubts)
+        pass.settled.push([...pass.path]);
       return value;
     };
   });
@@ -128,7 +125,10 @@ export function payloadValue(root: Shape): PayloadValue {
       checkValueDepth(path.length);
       if (kind === "object") {
         const given = input as Record<string, unknown>;
-        const made = (isAlike ? output : {}) as typeof given;
+        // A comparison could not confirm a default that is taken from an instance with its own JSON.
+        const made = (
+          isAlike && !(isKept && typeof (output as Date).toJSON === "function") ? output : {}
+        ) as typeof given;
         const first = isKept ? given : made;
         const result = { ...first };
         const put = (key: string, part: unknown, other: unknown): void => {
@@ -179,8 +179,8 @@ export function payloadValue(root: Shape): PayloadValue {
 /** Records a choice, and returns whether it takes its usual side. */
 function chooses(kind: number, pass: Pass): boolean {
   const choice = { kind, path: [...pass.path] };
-  const isUsual = !pass.reversed?.has(nameOf(choice));
-  if (isUsual && pass.reversed) pass.choices.push(choice);
+  const isUsual = !pass.reversed.has(nameOf(choice));
+  if (isUsual) pass.choices.push(choice);
   if (isUsual && kind !== INPUT) pass.doubts++;
   return isUsual;
 }

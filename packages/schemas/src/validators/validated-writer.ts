@@ -1,6 +1,6 @@
 import { isDate } from "@pulsewire/runtime";
 import type { AvroType } from "../avro-type.ts";
-import { collectionData, differences, Edit, type Path, partAt } from "../json/differences.ts";
+import { collectionData, differences, Edit, isCopy, type Path, partAt } from "../json/differences.ts";
 import { JsonConversion } from "../json/json-conversion.ts";
 import { inLayoutOf } from "../json/json-dialect.ts";
 import { valueText } from "../json/json-values.ts";
@@ -11,6 +11,7 @@ import { isObject } from "../plain-data.ts";
 import { alternativesOf, isEmpty, shapesIn, shapesUnder } from "./alternatives.ts";
 import type { PayloadOrigin } from "./payload.ts";
 import { INPUT, nameOf, type Pass, type PayloadValue, payloadValue, placeOf } from "./payload-value.ts";
+import { type SameInput, sameInput } from "./same-input.ts";
 import type { Shape } from "./shape.ts";
 import { type ShapedText, shapedText } from "./shaped-text.ts";
 import { issuesError, pathOf, validate } from "./standard-validator.ts";
@@ -26,6 +27,8 @@ export class ValidatedWriter {
   readonly #hasCollections: boolean;
   readonly #toPlain: PlainJson | undefined;
   readonly #toText: ShapedText | undefined;
+  /** Only set if the validator has a marked part. */
+  readonly #isSame: SameInput | undefined;
   readonly #toValue: PayloadValue;
 
   /** A definition that `isDerived` from the validator gives fields their order, but rejects no valid value. */
@@ -36,6 +39,7 @@ export class ValidatedWriter {
     const hasChoice = shapes.some((shape) => alternativesOf(shape).filter((part) => !isEmpty(part)).length > 1);
     this.#reader = reader;
     this.#origin = origin;
+    this.#isSame = shapes.some((shape) => "mark" in shape) ? sameInput(reader.shape) : undefined;
     this.#toValue = payloadValue(reader.shape);
     this.#isDerived = isDerived;
     this.#isAmbiguous = converts && hasChoice;
@@ -52,15 +56,16 @@ export class ValidatedWriter {
   write(input: unknown): string {
     const result = validate(this.#reader.validator, input);
     if (result.issues !== undefined) throw issuesError(result.issues);
-    let reversed: Set<string> | undefined;
+    const quick = this.#isSame
+      ? this.#isSame(input, result.value) && this.#quickText(input)
+      : isCopy(input, result.value) && this.#quickText(result.value);
+    if (quick) return inLayoutOf(this.#origin.dialect, quick);
+    const reversed = new Set<string>();
     let reported: Misfit | undefined;
     for (;;) {
       const pass: Pass = { path: [], choices: [], reversed, settled: [], doubts: 0 };
       const outcome = this.#textOf(this.#toValue(input, result.value, pass), input, result.value, pass);
       if (typeof outcome === "string") return outcome;
-      reversed ??= new Set();
-      // Most values need no record of the choices, so the first pass has kept none.
-      if (pass.reversed === undefined) continue;
       // The structure does not show whether a default is valid, or whether a hidden part accepts its own result.
       const places = [...new Set(outcome.map(({ path }) => placeOf(path)))];
       const near = pass.choices.filter(({ path }) => {
@@ -76,11 +81,16 @@ export class ValidatedWriter {
     }
   }
 
+  /** Returns `undefined` unless a value has exactly the keys and types of the shape. */
+  #quickText(value: unknown): string | undefined {
+    const plain = this.#toPlain?.(value, 0);
+    return plain === undefined ? this.#toText?.(value, 0) : JSON.stringify(plain);
+  }
+
   /** Returns the JSON of a value, or the reasons why a consumer would not get the validated value from it. */
   #textOf(value: unknown, input: unknown, validated: unknown, pass: Pass): string | Misfit[] {
-    const plain = this.#toPlain?.(value, 0);
-    let text = plain === undefined ? this.#toText?.(value, 0) : JSON.stringify(plain);
-    let isSure = pass.doubts === 0 && pass.reversed === undefined;
+    let text = this.#quickText(value);
+    let isSure = pass.doubts === 0 && pass.reversed.size === 0;
     if (text === undefined) {
       const { json, isPlain, misfits } = this.#convert(value, input);
       if (misfits.length > 0) return misfits;
@@ -126,7 +136,7 @@ export class ValidatedWriter {
     const received = new Edit(result.value);
     // A transform can return a new value each time. It is enough that the consumer's transform gets the same input.
     if (altered.length === 0) {
-      if (pass.doubts === 0 || (pass.reversed?.size && pass.choices.every(({ kind }) => kind === INPUT))) return [];
+      if (pass.doubts === 0 || (pass.reversed.size > 0 && pass.choices.every(({ kind }) => kind === INPUT))) return [];
       for (const path of pass.settled)
         if (partAt(result.value, path) !== undefined) received.set(path, partAt(validated, path));
     }
