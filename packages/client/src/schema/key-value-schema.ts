@@ -215,7 +215,7 @@ function checkPair(pair: unknown): void {
   throw new TypeError("a KEY_VALUE value must be an object with a key and a value");
 }
 
-const BYTES: SchemaInfo = { name: "Bytes", type: "BYTES", schema: new Uint8Array(0), properties: {} };
+const BYTES: SchemaInfo = { name: "Bytes", type: "BYTES", schema: /* @__PURE__ */ new Uint8Array(0), properties: {} };
 
 function keyValueInfo(
   key: SchemaInfo | undefined,

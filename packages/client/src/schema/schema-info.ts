@@ -38,39 +38,20 @@ export interface SchemaInfo {
   readonly properties: Readonly<Record<string, string>>;
 }
 
-const WIRE_TYPES: Readonly<Record<SchemaTypeName, WireType>> = {
-  AVRO: WireType.Avro,
-  BOOLEAN: WireType.Bool,
-  BYTES: WireType.None,
-  DATE: WireType.Date,
-  DOUBLE: WireType.Double,
-  FLOAT: WireType.Float,
-  INSTANT: WireType.Instant,
-  INT16: WireType.Int16,
-  INT32: WireType.Int32,
-  INT64: WireType.Int64,
-  INT8: WireType.Int8,
-  JSON: WireType.Json,
-  KEY_VALUE: WireType.KeyValue,
-  LOCAL_DATE: WireType.LocalDate,
-  LOCAL_DATE_TIME: WireType.LocalDateTime,
-  LOCAL_TIME: WireType.LocalTime,
-  NONE: WireType.None,
-  PROTOBUF: WireType.Protobuf,
-  PROTOBUF_NATIVE: WireType.ProtobufNative,
-  STRING: WireType.String,
-  TIME: WireType.Time,
-  TIMESTAMP: WireType.Timestamp,
-};
-
+/** The registry writes the protocol's names in capitals, such as `KEY_VALUE` for `KeyValue`. */
 const NAMES: ReadonlyMap<number, SchemaTypeName> = new Map(
-  (Object.entries(WIRE_TYPES) as [SchemaTypeName, WireType][])
-    .filter(([name]) => name !== "BYTES")
-    .map(([name, type]) => [type, name]),
+  Object.entries(WireType)
+    .filter(([, type]) => type < WireType.AutoConsume)
+    .map(([name, type]) => [
+      type,
+      (name === "Bool" ? "BOOLEAN" : name.replace(/\B[A-Z]/g, "_$&").toUpperCase()) as SchemaTypeName,
+    ]),
 );
 
+const WIRE_TYPES = Object.fromEntries([...NAMES].map(([type, name]) => [name, type]));
+
 export function isSchemaTypeName(name: string): name is SchemaTypeName {
-  return Object.hasOwn(WIRE_TYPES, name);
+  return name === "BYTES" || Object.hasOwn(WIRE_TYPES, name);
 }
 
 /** Converts a schema for the protocol. Returns `undefined` if no schema has to be registered. */
@@ -79,7 +60,7 @@ export function schemaMessage(info: SchemaInfo | undefined): SchemaMessage | und
   return {
     name: info.name,
     schemaData: info.schema,
-    type: WIRE_TYPES[info.type],
+    type: WIRE_TYPES[info.type] as WireType,
     properties: Object.entries(info.properties).map(([key, value]) => ({ key, value })),
   };
 }
