@@ -58,7 +58,7 @@ const TABLE: Record<string, [AnySchema[], AnySchema, string, "both" | "producer"
   "a Java class that can rename a field": [[CLASS], java({ key: id, n }), "own none! none", "both"],
   "an unrelated Java class": [[CLASS], java({ sku: id }), "strict! none! strict!", "neither"],
   "a Java class after a dialect": [[java({ id, n })], CLASS, "own own own", "both"],
-  "a missing field after Java has joined": [[java({ id, n }), CLASS], java({ n }), "none! topic none", "consumer"],
+  "a missing field after Java has joined": [[java({ id, n }), CLASS], java({ n }), "topic topic none", "both"],
   "a renamed field after Java has joined": [
     [java({ id, n }), CLASS],
     java({ key: id, n }),
@@ -83,13 +83,19 @@ for (const [name, of] of Object.entries({ java, python })) {
     "a field made optional": [first, of({ id: id.optional(), n }), "own topic none", "both"],
     "a renamed field": [first, of({ key: id, n }), "strict! none! strict!", "neither"],
     "an unrelated record": [[of({ id })], of({ sku: id }), "strict! none! strict!", "neither"],
-    "a missing field": [first, of({ n }), "none! topic none", "consumer"],
-    "a missing field, without the option": [first, plain({ n }), "none! topic none", "consumer"],
+    "a missing field": [first, of({ n }), "topic topic none", "both"],
+    "a field removed after it was optional": [
+      [...first, of({ id: id.optional(), n })],
+      of({ n }),
+      "topic topic none",
+      "both",
+    ],
+    "a missing field, without the option": [first, plain({ n }), "topic topic none", "both"],
     "a missing field of an item": [
       [of({ a: z.array(z.object({ id, n })) })],
       of({ a: z.array(z.object({ n })) }),
-      "none! topic none",
-      "consumer",
+      "topic topic none",
+      "both",
     ],
     "the same record as a definition": [first, defined({ n: "int", id: "string" }), "own topic topic", "both"],
     "a definition with a name that adapts": [
@@ -168,6 +174,17 @@ it.each([
   for (const expected of [{ id: "a", n: 1 }, value, { id: "b", n: 3 }])
     expect((await worker.receive(30_000)).value).toEqual(expected);
 });
+
+it.each(["java", "python"] as const)(
+  "accepts a producer of only the event that a topic of %s has gained",
+  async (dialect) => {
+    const topic = newTopic();
+    const x = z.object({ type: z.literal("x"), a: id });
+    const y = z.object({ type: z.literal("y"), b: id });
+    for (const validator of [x, z.union([x, y]), y] as z.ZodType[])
+      expect(await connects(client().createProducer({ topic, schema: jsonSchema(validator, { dialect }) }))).toBe(true);
+  },
+);
 
 it("lets unrelated records of a dialect share a topic under ALWAYS_COMPATIBLE", async () => {
   const { topic, path } = await newNamespace();

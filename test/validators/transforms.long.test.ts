@@ -1,6 +1,8 @@
 import { jsonSchema, type StandardValidator } from "@pulsewire/client";
+import { type } from "arktype";
 import * as E4 from "effect/Schema";
 import * as E3 from "effect3/Schema";
+import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { z as z3 } from "zod/v3";
@@ -81,4 +83,132 @@ it("sends an instance only if its JSON has its content", () => {
 it("names the versions and the wrapper that have the standard interface", () => {
   for (const old of [{ _def: {}, parse: String }, E3.String])
     expect(() => jsonSchema(old as never)).toThrow(/zod 3\.24.*valibot 1.*standardSchemaV1/);
+});
+
+const same = <T>(value: T): T => value;
+const nextId = (): string => `id${count++}`;
+const sorted = <T extends { k: number }>(items: readonly T[]): T[] => items.toSorted((a, b) => a.k - b.k);
+
+function expectStoredDefaults(validator: StandardValidator, value: unknown): void {
+  const schema = jsonSchema(validator);
+  const payload = schema.encode(value)!;
+  expect(schema.decode(payload)).toEqual(schema.decode(payload));
+}
+
+describe.each([
+  ["zod 4", z],
+  ["zod 3", z3 as unknown as typeof z],
+])("%s", (_, Z) => {
+  const text = Z.string();
+  const record = Z.object({ a: text });
+
+  it("writes the result for an instance without JSON", () => {
+    class Id {
+      toString(): string {
+        return "7";
+      }
+    }
+    for (const validator of [
+      Z.object({ a: Z.union([text, Z.instanceof(Id)]).transform(String) }),
+      Z.object({ a: Z.any() }).transform(({ a }) => ({ a: String(a) })),
+      Z.object({ a: Z.any(), id: text.default(nextId) }).transform(({ a, id }) => ({ a: String(a), id })),
+    ])
+      expect(payloadOf(validator, { a: new Id() })).toMatchObject({ a: "7" });
+  });
+
+  it.each([
+    Z.preprocess(same, record).transform(same),
+    Z.preprocess(same, record).transform(({ a }) => new Secret(a)),
+    Z.object({}).passthrough().pipe(record),
+    Z.record(text, Z.unknown()).pipe(record),
+    Z.record(text, Z.unknown()).pipe(record.transform(same)),
+    Z.record(text, text).pipe(record.transform(same)),
+    Z.union([record, Z.object({ b: text, secret: text })]).transform(same),
+    Z.union([record, record.extend({ secret: text })]).transform(same),
+  ])("writes no stripped key (%#)", (validator) => {
+    expect(payloadOf(validator, { a: "x", secret: "s" })).toEqual({ a: "x" });
+  });
+
+  it("stores the defaults of what a transform sorts, filters or wraps", () => {
+    const items = Z.array(Z.object({ k: Z.number(), id: text.default(nextId) }));
+    for (const a of [
+      items.transform(sorted),
+      items.transform((all) => all.slice(1)),
+      items.transform((all) => new Secret(all)),
+    ])
+      for (const validator of [
+        Z.object({ a }),
+        Z.object({ a, id: text.default(nextId) }),
+        Z.object({ a }).transform(same),
+      ])
+        expectStoredDefaults(validator, { a: [{ k: 2 }, { k: 1 }] });
+  });
+
+  it.each([
+    text.trim().toLowerCase(),
+    text
+      .trim()
+      .toLowerCase()
+      .transform((part) => `${part}!`),
+    text.max(1).catch("x").transform(same),
+    text
+      .trim()
+      .toLowerCase()
+      .or(Z.literal("").transform(() => null)),
+  ])("writes a cleaned value beside and under a transform (%#)", (a) => {
+    for (const validator of [Z.object({ a }), Z.object({ a }).transform(same)])
+      expect(payloadOf(validator, { a: " X " })).toEqual({ a: "x" });
+  });
+
+  it("keeps both sides of an intersection with a transform", () => {
+    const validator = Z.object({ a: text.trim() })
+      .transform(same)
+      .and(Z.object({ b: text.optional() }));
+    expect(payloadOf(validator, { a: "x", b: "y", secret: "s" })).toEqual({ a: "x", b: "y" });
+  });
+
+  it("names an asynchronous transform", () => {
+    expect(() => payloadOf(Z.object({ a: text.transform(async (a) => a) }), { a: "x" })).toThrow(
+      "validator is asynchronous",
+    );
+  });
+});
+
+it.each([
+  z.object({ a: z.string() }).pipe(z.object({ a: z.string().trim() })),
+  v.object({ a: v.pipe(v.string(), v.trim(), v.picklist(["x"])) }),
+  v.object({
+    a: v.pipe(
+      v.string(),
+      v.trim(),
+      v.transform((a) => `${a}!`),
+    ),
+  }),
+  v.pipe(v.object({ a: v.pipe(v.string(), v.trim()) }), v.transform(same)),
+])("cleans a value in a pipe (%#)", (validator) => expect(payloadOf(validator, { a: " x" })).toEqual({ a: "x" }));
+
+it("writes no key that arktype's `to` deletes", () => {
+  const validator = type({ a: "string" }).to({ "+": "delete", a: "string" });
+  for (const one of [validator, validator.pipe(same)])
+    expect(payloadOf(one, { a: "x", secret: "s" })).toEqual({ a: "x" });
+});
+
+it("stores the defaults under a transform of valibot, arktype and Effect", () => {
+  class Item extends E3.Class<Item>("Item")({ k: E3.Number, id: E3.optionalWith(E3.String, { default: nextId }) }) {
+    toJSON(): object {
+      return { ...this };
+    }
+  }
+  for (const validator of [
+    v.pipe(
+      v.array(v.object({ k: v.number(), id: v.optional(v.string(), nextId) })),
+      v.transform((all) => sorted(all)),
+    ),
+    type({ k: "number", id: ["string", "=", nextId] })
+      .array()
+      .pipe((all) => sorted(all)),
+    E3.standardSchemaV1(E3.transform(E3.Array(E3.Struct(Item.fields)), E3.Any, { decode: sorted, encode: same })),
+    E3.standardSchemaV1(E3.Array(Item)),
+  ])
+    expectStoredDefaults(validator, [{ k: 2 }, { k: 1 }]);
 });

@@ -53,7 +53,7 @@ export function offerIn({ offer, extended, problem }: Verdict<Parsed>): SchemaIn
 }
 
 /** Returns the offers of a JSON schema. `shape` is only set if its definition is derived from a validator. */
-export function offersFor(own: SchemaInfo, shape?: () => Shape, checksProducer?: boolean): Offers {
+export function offersFor(own: SchemaInfo, shape?: () => Shape): Offers {
   const as =
     (role: Role) =>
     (latest: SchemaInfo | undefined, earlier: readonly SchemaInfo[] = []): Reading => {
@@ -62,7 +62,7 @@ export function offersFor(own: SchemaInfo, shape?: () => Shape, checksProducer?:
       return { ...verdict, offer: role === "producer" && !verdict.problem ? undefined : offerIn(verdict) };
     };
   return {
-    writingOf: checksProducer ? as("producer") : undefined,
+    writingOf: STRICT_DEFINITION in own.properties ? as("producer") : undefined,
     fallbackFor: (...versions) => as("fallback")(...versions).offer as SchemaInfo,
     readingOf: as("consumer"),
   };
@@ -72,9 +72,8 @@ export function offersFor(own: SchemaInfo, shape?: () => Shape, checksProducer?:
 export function negotiatorFor(schema: Schema<unknown>, { shape, codec, dialect }: Derived): Negotiator {
   const { encode } = schema;
   const own = schema.info as SchemaInfo;
-  const isShared = STRICT_DEFINITION in own.properties;
-  const negotiator = (checksProducer: boolean): Negotiator => ({
-    ...offersFor(own, shape, checksProducer),
+  const negotiator: Negotiator = {
+    ...offersFor(own, shape),
     get shape() {
       return shape();
     },
@@ -82,13 +81,11 @@ export function negotiatorFor(schema: Schema<unknown>, { shape, codec, dialect }
       if (registered === undefined || dialectOf(registered) === undefined || schema.encode !== encode) return schema;
       if (dialect !== undefined && textOf(registered) === textOf(own)) return schema;
       const verdict = negotiate("producer", versionOf(own), shape(), [versionOf(registered)]);
-      const abilities = { negotiator: negotiator(isShared || !verdict.offer) };
-      if (!verdict.extended) return withAbilities({ ...(schema.bind?.(registered) ?? schema) }, abilities);
+      if (!verdict.extended) return withAbilities({ ...(schema.bind?.(registered) ?? schema) }, { negotiator });
       const info = offerIn(verdict) as SchemaInfo;
       const type = jsonTypeOf(typeOf(info) as AvroType, dialectOf(info));
-      const adopted = { info, ...codec({ type, writer: type, dialect: dialect ?? dialectOf(info) }, false) };
-      return isShared ? withAbilities(adopted, abilities) : adopted;
+      return { info, ...codec({ type, writer: type, dialect: dialect ?? dialectOf(info) }, false) };
     },
-  });
-  return negotiator(isShared);
+  };
+  return negotiator;
 }

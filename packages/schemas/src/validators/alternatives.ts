@@ -10,24 +10,28 @@ export interface Member {
   readonly mark?: UnionShape["mark"];
   /** Whether the member is hidden, or only declared by a hidden shape. */
   readonly isHidden?: boolean | undefined;
+  /** The innermost transform around the member, unless a hidden part precedes it. */
+  readonly transform?: UnionShape | undefined;
 }
 
 /** Returns the members of nested unions in their order. With `reveals`, a hidden shape counts as what it declares. */
 export function membersOf(root: Shape, reveals: boolean): Member[] {
   const seen = new Set<Shape>();
-  const visit = (shape: Shape, accepts?: Member["accepts"], mark?: Member["mark"], isHidden?: boolean): Member[] => {
+  const visit = (shape: Shape, around: Omit<Member, "shape">): Member[] => {
     if (shape.kind === "hidden") {
-      mark ??= "hidden";
-      isHidden = true;
-      if (reveals && shape.declared !== undefined) return visit(shape.declared, accepts, mark, true);
+      around = { ...around, mark: around.mark ?? "hidden", isHidden: true };
+      if (reveals && shape.declared !== undefined) return visit(shape.declared, around);
     }
-    if (shape.kind !== "union") return [{ shape, accepts, mark, isHidden }];
+    if (shape.kind !== "union") return [{ shape, ...around }];
     if (seen.has(shape)) return [];
     seen.add(shape);
-    const inner = mark === "transform" ? mark : (shape.mark ?? mark);
-    return shape.members.flatMap((member, i) => visit(member, shape.accepts?.[i] ?? accepts, inner, isHidden));
+    const mark = around.mark === "transform" ? around.mark : (shape.mark ?? around.mark);
+    const transform = shape.mark === "transform" && !around.isHidden ? shape : around.transform;
+    return shape.members.flatMap((member, i) =>
+      visit(member, { ...around, mark, transform, accepts: shape.accepts?.[i] ?? around.accepts }),
+    );
   };
-  return visit(root);
+  return visit(root, { accepts: undefined });
 }
 
 /** Returns what a validator declares that a value can be. */

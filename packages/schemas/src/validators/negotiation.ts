@@ -4,7 +4,7 @@ import { fieldLike } from "../json/java-json.ts";
 import { type JsonDialect, jsonTypeOf } from "../json/json-dialect.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
 import { eventsOf } from "./avro-definition.ts";
-import { fieldFor, NOT_WRITTEN, oncePerPair } from "./correspondence.ts";
+import { fieldFor, oncePerPair } from "./correspondence.ts";
 import type { Shape } from "./shape.ts";
 import { unreadablePart } from "./topic-reading.ts";
 import { extendedDefinition, type TopicDefinition } from "./topic-writing.ts";
@@ -72,23 +72,18 @@ export function negotiate<V extends Version>(
   return first as Verdict<V>;
 }
 
-/** The fields of a dialect are nullable, so the broker alone would accept any record. */
+/**
+ * The fields of a dialect are nullable, so the broker alone would accept any record. A record that only lacks a field
+ * passes: making that field optional registers no version, so the topic does not show whether readers still need it.
+ */
 function firstOffer<V extends Version>(own: V, shape: Shape, latest: V, versions: readonly V[]): Verdict<V> {
   if (!latest.dialect || (own.dialect && latest.text === own.text)) return { offer: own };
   const adopted = extension(shape, latest, true);
-  const usual = adopted.problem ? { offer: own } : adopted;
+  if (!adopted.problem) return adopted;
   const { strict } = own;
-  if (versions.some(({ text }) => text === own.text || text === strict?.text)) return usual;
-  const promises = versions.flatMap(({ strict }) => strict ?? []);
-  const added = strict && adopted.problem && everywhere(versions.map((version) => gap(strict, version)));
-  if (added && (promises.length > 0 || !mayRename(own, latest))) return { offer: strict, problem: adopted.problem };
-  const path = everywhere(promises.map((promise) => gap(promise, own)));
-  // The topic's strategy decides about a definition that has required fields of its own.
-  if (path && (strict || !adopted.problem))
-    return {
-      problem: textOf({ path, problem: NOT_WRITTEN }, "keep the field, or make it optional and deploy consumers first"),
-    };
-  return { ...usual, isProvisional: !latest.strict };
+  if (!strict || versions.some((version) => version.text === own.text || !gap(strict, version))) return { offer: own };
+  if (mayRename(own, latest) && !versions.some(({ strict }) => strict)) return { offer: own, isProvisional: true };
+  return { offer: strict, problem: adopted.problem };
 }
 
 function extension<V extends Version>(shape: Shape, version: V, converts: boolean): Verdict<V> {

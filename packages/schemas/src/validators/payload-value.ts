@@ -1,12 +1,13 @@
 // What a payload holds of a valid value. Consumers validate it again, so it has the input of each transform. Elsewhere
 // it has the validator's output, with the defaults and without the stripped keys.
 import { isBytes, isDate } from "@pulsewire/runtime";
-import { collectionData, differences, isCopy, type Path } from "../json/differences.ts";
+import { collectionData, differences, isCopy, type Path, partAt } from "../json/differences.ts";
 import { checkValueDepth, DEPTH_MAX } from "../limits.ts";
 import { misfitError } from "../misfit.ts";
 import { classOf, fieldOf, isObject, setOwn } from "../plain-data.ts";
-import { itemAt, type Member, membersOf, narrowing, oncePerShape, unionOf } from "./alternatives.ts";
-import type { ListShape, MapShape, ObjectShape, Shape } from "./shape.ts";
+import { itemAt, type Member, membersOf, narrowing, oncePerShape, shapesIn, unionOf } from "./alternatives.ts";
+import type { ListShape, MapShape, ObjectShape, Shape, UnionShape } from "./shape.ts";
+import { validate } from "./standard-validator.ts";
 
 // The kinds of choices, in the order in which the writer reverses those that a consumer would not get back.
 /** The output of a hidden part, or a default or a coercion that has passed through a transform. */
@@ -58,19 +59,24 @@ export function payloadValue(root: Shape): PayloadValue {
     const narrow = oncePerShape((kind: string) => narrowing(all.filter(({ shape }) => takes(shape, kind))));
     const planOf = oncePerShape((members: readonly Member[]) => {
       const marks = (members.every(({ shape }) => shape.kind === "undefined") ? all : members).map(({ mark }) => mark);
-      return { mark: marks.find((mark) => mark === "transform") ?? marks.find(Boolean), parts: partsOf(members) };
+      const mark = marks.find((mark) => mark === "transform") ?? marks.find(Boolean);
+      const isMixed = members.some((one) => one.mark !== mark) && members.every((one) => one.accepts && !one.isHidden);
+      return { mark, isMixed, cleaning: cleaningOf(members), parts: partsOf(members) };
     });
     return (input, output, pass, outer) => {
       if (input === output || isCopy(input, output)) return output;
       const members = narrow(kindOf(input))(input);
-      const { mark, parts } = planOf(members);
+      const plan = planOf(members);
+      const { cleaning, parts } = plan;
+      const { mark } = (plan.isMixed && !outer && members.find(({ accepts }) => accepts!(input))) || plan;
       const { doubts } = pass;
       const starts = mark === "transform" && outer !== mark;
       const within = starts ? (chooses(INPUT, pass) ? mark : "hidden") : (outer ?? mark);
       const isKept = within === "transform";
       let value = typeof input === "object" ? parts(input, output, pass, within) : undefined;
       if (value === undefined) {
-        const fits = members.length > 0 || input === undefined;
+        // An instance without its own JSON would arrive without its class.
+        const fits = input === undefined || (members.length > 0 && (isData(input, 0) || hasOwnJson(input)));
         // A consumer could compute another default, and other languages need the result of a coercion.
         const needsOutput =
           !isKept ||
@@ -82,11 +88,24 @@ export function payloadValue(root: Shape): PayloadValue {
         // Many validators return a copy of a date.
         if (isDate(input) && fits && differences(input, value).length === 0) pass.doubts = doubts;
       }
+      if (isKept && !outer && cleaning) value = cleaned(cleaning, value, pass);
       if ((isKept || (mark && value === input)) && outer === undefined && pass.doubts === doubts)
         pass.settled.push([...pass.path]);
       return value;
     };
   });
+
+  /** Returns an input as its transform gets it, provided that the transform of a consumer then gets the same. */
+  function cleaned(transform: UnionShape, input: unknown, { path }: Pass): unknown {
+    const result = resultBefore(transform, input);
+    if (result === undefined) return input;
+    const pass: Pass = { path, choices: [], reversed: new Set(), settled: [], doubts: 0 };
+    const value = stepOf(transform.members[0]!)(input, result, pass);
+    const isRight = (one: unknown): boolean => differences(resultBefore(transform, one), result).length === 0;
+    if (pass.doubts === 0 || isRight(value)) return value;
+    // A nested transform can have moved the defaults.
+    return isData(result, 0) && isRight(result) ? result : input;
+  }
 
   /** The function returns `undefined` unless the input has parts that correspond to those of the output. */
   function partsOf(members: readonly Member[]): PayloadValue {
@@ -108,6 +127,12 @@ export function payloadValue(root: Shape): PayloadValue {
     const pair: Shape = { kind: "array", first: [under<MapShape>(({ keys }) => keys)], items: rest };
     const item = under<ListShape>(({ first = [], items = [], last = [] }) => unionOf(first.concat(items, last)));
 
+    const isShared = (key: string): boolean => names.filter((name) => name === key).length === shapes.length;
+    // Effect shows the defaults of items only in the result of a list's transform, which can reorder or drop items.
+    const unseen = members.some(({ transform }) => transform && !transform.before)
+      ? membersOf(item, true).flatMap(({ shape }) => defaultsOf(shape))
+      : [];
+
     /** Returns whether the content of an object can have moved into an instance, where no comparison sees it. */
     const isWrapped = (input: object, output: object): boolean =>
       isPlain(output)
@@ -121,14 +146,14 @@ export function payloadValue(root: Shape): PayloadValue {
       // A transform can lack its mark, as at the root of valibot's `toStandardJsonSchema`.
       if (isAlike ? kind === "object" && isWrapped(input as object, output as object) : !within) within = "transform";
       const isKept = within === "transform";
-      if (isKept ? isOpen : !isAlike) return undefined;
+      const isComparable = (): boolean => isAlike && isData(output, 0) && isData(input, 0);
+      if (isKept ? isOpen && !(open.length > 0 && kind === "object" && isComparable()) : !isAlike) return undefined;
       checkValueDepth(path.length);
       if (kind === "object") {
         const given = input as Record<string, unknown>;
-        // A comparison could not confirm a default that is taken from an instance with its own JSON.
-        const made = (
-          isAlike && !(isKept && typeof (output as Date).toJSON === "function") ? output : {}
-        ) as typeof given;
+        // A comparison sees only the JSON of an instance, so it could confirm no other default.
+        const made: typeof given = isAlike ? Object(isKept && hasOwnJson(output) ? output.toJSON() : output) : {};
+        if (isKept && !isPlain(given)) pass.doubts++;
         const first = isKept ? given : made;
         const result = { ...first };
         const put = (key: string, part: unknown, other: unknown): void => {
@@ -137,7 +162,10 @@ export function payloadValue(root: Shape): PayloadValue {
             const field = fields.get(key);
             if (key === "__proto__" && isAlike && other === undefined)
               throw misfitError({ path, problem: "is a key that the validator drops" });
-            if (field || (isKept ? rest !== NOTHING : other !== undefined))
+            const mayBeStripped =
+              isKept && part !== undefined && other === undefined && (field ? !isShared(key) : open.length > 0);
+            if (mayBeStripped && isComparable() && chooses(STRIPPED, pass)) part = undefined;
+            else if (field || (isKept ? rest !== NOTHING : other !== undefined))
               part = stepOf(field ?? rest)(part, other, pass, within);
             else if (
               within === "hidden" || shapes.length !== 1
@@ -158,6 +186,8 @@ export function payloadValue(root: Shape): PayloadValue {
       if (kind !== "array" && kind !== "set" && kind !== "map") return undefined;
       const given = [...(input as unknown[])];
       const made = isAlike ? [...(output as unknown[])] : [];
+      const lacksDefault = unseen.some((name) => given.some((part) => partAt(part, [name]) === undefined));
+      if (lacksDefault && isComparable() && chooses(INDIRECT, pass)) return output;
       // Transforms can merge the items of a set.
       const isPaired = given.length === made.length;
       if (!isPaired && !isKept && (kind === "array" || within)) return undefined;
@@ -174,6 +204,34 @@ export function payloadValue(root: Shape): PayloadValue {
   }
 
   return stepOf(root);
+}
+
+/** Returns the transform of all members, if the validator can change their value before it. */
+export function cleaningOf(members: readonly Member[]): UnionShape | undefined {
+  const transform = members[0]?.transform;
+  const changes = (shape: Shape): boolean =>
+    shape.kind === "hidden" || (shape as UnionShape).mark === "hidden" || defaultsOf(shape).length > 0;
+  return transform?.before && members.every((one) => one.transform === transform) && shapesIn(transform).some(changes)
+    ? transform
+    : undefined;
+}
+
+/** Returns what a transform gets for an input, or `undefined` if the input does not reach it. */
+export function resultBefore({ before }: UnionShape, input: unknown): unknown {
+  try {
+    const result = validate(before!, input);
+    return result.issues ? undefined : result.value;
+  } catch {
+    return undefined;
+  }
+}
+
+function defaultsOf(shape: Shape): string[] {
+  return ((shape as ObjectShape).fields ?? []).flatMap(({ name, presence }) => (presence === "defaulted" ? name : []));
+}
+
+function hasOwnJson(value: unknown): value is { toJSON(): unknown } {
+  return typeof (value as Date).toJSON === "function";
 }
 
 /** Records a choice, and returns whether it takes its usual side. */
@@ -197,11 +255,11 @@ function takes({ kind }: Shape, own: string): boolean {
 
 /** Returns whether an object has no class. It can belong to another realm. */
 function isPlain(value: unknown): boolean {
-  return !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) && typeof (value as Date).toJSON !== "function";
+  return !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) && !hasOwnJson(value);
 }
 
 /** Returns whether a value contains no instance of an unknown class, whose JSON can hide its content. */
-function isData(value: unknown, depth: number): boolean {
+export function isData(value: unknown, depth: number): boolean {
   if (typeof value !== "object" || value === null || isDate(value) || isBytes(value)) return true;
   const data = collectionData(value) ?? value;
   return (

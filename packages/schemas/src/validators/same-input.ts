@@ -1,6 +1,7 @@
 // The quick way for most values with transforms. `payloadValue` handles all others.
 import { isCopy } from "../json/differences.ts";
 import { isEmpty, isRecord, membersOf, narrowing, oncePerShape, shapesIn } from "./alternatives.ts";
+import { cleaningOf, isData, resultBefore } from "./payload-value.ts";
 import type { Shape } from "./shape.ts";
 
 /** Returns true only if a validator has changed nothing outside its transforms, and has no default inside them. */
@@ -10,8 +11,12 @@ export function sameInput(root: Shape): SameInput {
   const checkOf = oncePerShape((shape: Shape): SameInput => {
     if (shape.kind === "union") {
       const members = membersOf(shape, false).filter((member) => !isEmpty(member.shape));
+      const cleaning = cleaningOf(members);
       if (members.every(({ mark, shape }) => mark === "transform" && !shapesIn(shape).some(mayGetDefault)))
-        return (input) => (input ?? null) !== null;
+        return (input) =>
+          (input ?? null) !== null &&
+          isData(input, 0) &&
+          (!cleaning || isCopy([input], [resultBefore(cleaning, input)]));
       const narrow = narrowing(members);
       return (input, output) => {
         const [only, other] = narrow(input);

@@ -1,3 +1,5 @@
+import type { StandardValidator } from "./standard-validator.ts";
+
 /**
  * The structure of the values that a validator takes, before its transforms and without its refinements. The shape of a
  * recursive validator contains itself.
@@ -55,9 +57,11 @@ export interface UnionShape {
   readonly members: readonly Shape[];
   /**
    * What the validator does with the value of the only member. `transform`: it passes the value to a function, and
-   * returns the result. `hidden`: it can replace the value, as `catch` does.
+   * returns the result. `hidden`: it can replace the value, as `catch` and `trim` do.
    */
   readonly mark?: "transform" | "hidden" | undefined;
+  /** The validator whose result the transform gets, if the library shows it. */
+  readonly before?: StandardValidator | undefined;
   /** For each member, whether its own validator accepts a value. Decides between members that look alike in JSON. */
   readonly accepts?: readonly (((value: unknown) => boolean) | undefined)[] | undefined;
 }

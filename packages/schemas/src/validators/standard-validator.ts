@@ -67,7 +67,7 @@ export interface StandardPathSegment {
 }
 
 interface Zod {
-  safeParse?(value: unknown): { data?: unknown; error?: { issues: StandardIssue[] } };
+  safeParse?(value: unknown, options: object): { data?: unknown; error?: { issues: StandardIssue[] } };
 }
 
 /** Validates a value. Throws what the validator throws, and a `TypeError` if it is asynchronous. */
@@ -80,7 +80,8 @@ export function validate(validator: StandardValidator, value: unknown): Standard
     result.then(undefined, ignoreFailure);
   }
   try {
-    const parsed = validator["~standard"].vendor === "zod" && (validator as Zod).safeParse?.(value);
+    // The compiled parser of zod 4 does not notice a promise.
+    const parsed = validator["~standard"].vendor === "zod" && (validator as Zod).safeParse?.(value, { jitless: true });
     if (parsed) return parsed.error ?? { value: parsed.data };
   } catch (error) {
     if (!/synchronous parse/i.test(String(error))) throw error;

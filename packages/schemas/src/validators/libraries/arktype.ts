@@ -1,8 +1,9 @@
 import type { Shape, ShapeField } from "../shape.ts";
+import type { StandardValidator } from "../standard-validator.ts";
 import { ANY, checked, HIDDEN, instanceOf, literals, marked, named, numeric, object } from "./reading.ts";
 
 /** The properties of all kinds of nodes. Each has only its own. */
-interface Ark {
+interface Ark extends StandardValidator {
   kind: string;
   inner: Partial<Record<"domain" | "proto" | "in", Ark> & Record<"divisor" | "min" | "max", Rule>> & {
     structure?: {
@@ -31,8 +32,12 @@ export function readArktype(node: Ark, read: (part: Ark) => Shape): Shape {
   switch (node.kind) {
     case "alias":
       return read(node.resolution);
-    case "morph":
-      return marked(checked(read(node.inner.in ?? node.inner.morphs[0])));
+    case "morph": {
+      const { morphs, in: before = morphs[0] } = node.inner;
+      // The steps of `to` are types, and those of `pipe` are functions.
+      const isPlain = morphs.find((step) => step !== before)?.kind === "intersection";
+      return marked(checked(read(before)), isPlain ? "hidden" : "transform", before);
+    }
     case "unit":
       return literals([node.unit]);
     case "domain":

@@ -37,8 +37,8 @@ function later(resolve: () => Shape): Shape {
 
 function merged(a: Shape, b: Shape, both: (a: Shape, b: Shape) => Shape): Shape {
   const either = (x: Shape | undefined, y: Shape | undefined): Shape | undefined => (x && y ? both(x, y) : (x ?? y));
-  if (a.kind === "union") return { ...a, members: a.members.map((member) => both(member, b)) };
-  if (b.kind === "union") return { ...b, members: b.members.map((member) => both(a, member)) };
+  if (a.kind === "union") return { ...a, before: undefined, members: a.members.map((member) => both(member, b)) };
+  if (b.kind === "union") return { ...b, before: undefined, members: b.members.map((member) => both(a, member)) };
   if (a.kind === "hidden" || b.kind === "hidden") return { kind: "hidden", declared: a.kind === "hidden" ? b : a };
   if (a.kind !== b.kind && !(NUMBERS.includes(a.kind) && NUMBERS.includes(b.kind))) return union();
   if (a.kind === "object") {

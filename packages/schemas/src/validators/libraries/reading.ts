@@ -120,8 +120,8 @@ export function checked(shape: Shape): Shape {
 }
 
 /** Marks a shape without copying it, because a definition names each record once. A hidden shape stays hidden. */
-export function marked(shape: Shape, mark: UnionShape["mark"] = "transform"): Shape {
-  return shape === HIDDEN || shape === ANY ? shape : { kind: "union", members: [shape], mark };
+export function marked(shape: Shape, mark: UnionShape["mark"] = "transform", before?: StandardValidator): Shape {
+  return shape === HIDDEN || shape === ANY ? shape : { kind: "union", members: [shape], mark, before };
 }
 
 export function object(fields: readonly ShapeField[] | undefined, items: Shape | undefined): Shape {

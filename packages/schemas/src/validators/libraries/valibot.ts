@@ -1,5 +1,5 @@
 import type { Shape, ShapeField } from "../shape.ts";
-import type { StandardValidator } from "../standard-validator.ts";
+import type { StandardResult, StandardValidator } from "../standard-validator.ts";
 import { intersection } from "./intersection.ts";
 import {
   ANY,
@@ -33,6 +33,7 @@ interface Valibot
   items: Valibot[];
   options: Valibot[];
   getter(): Valibot;
+  "~run"(result: StandardResult<unknown>, config: object): StandardResult<unknown>;
 }
 
 /** The actions that return their own result unchanged. */
@@ -51,8 +52,10 @@ function shapeOf(node: Valibot, read: (part: Valibot) => Shape): Shape {
     );
     const end = steps.findIndex(({ kind }) => kind !== "validation");
     const shape = type === "number" ? numeric((end < 0 ? steps : steps.slice(0, end)).map(ruleOf)) : read(first!);
-    if (steps.some((step) => step.kind !== "validation" && !CLEANS.test(step.type))) return marked(checked(shape));
-    return steps.length === 0 ? shape : checked(shape);
+    const next = steps.findIndex((step) => step.kind === "transformation" && !CLEANS.test(step.type));
+    const cleaned = end === next ? checked(shape) : marked(checked(shape), "hidden");
+    if (next >= 0) return marked(cleaned, "transform", pipeOf([first!, ...steps.slice(0, next)]));
+    return steps.length === 0 ? shape : cleaned;
   }
   const rest = node.rest ? read(node.rest) : type.startsWith("loose_") ? ANY : undefined;
   switch (type.replace(/^(loose|strict|exact)_|_with_rest$/, "")) {
@@ -110,6 +113,14 @@ function unwrapped(wrapper: Valibot): Valibot {
   const libraryOptions = { errorMode: "ignore", definitions: {}, overrideSchema };
   wrapper["~standard"].jsonSchema?.input({ target: "draft-2020-12", libraryOptions });
   return last!;
+}
+
+function pipeOf(steps: Valibot[]): StandardValidator {
+  const validate = (value: unknown): StandardResult<unknown> =>
+    steps.reduce<StandardResult<unknown>>((result, step) => (result.issues ? result : step["~run"](result, {})), {
+      value,
+    });
+  return { "~standard": { version: 1, vendor: "valibot", validate } };
 }
 
 function stepsOf(node: Valibot): Valibot[] {

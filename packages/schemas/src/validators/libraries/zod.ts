@@ -56,9 +56,12 @@ interface Definition extends Record<Part, Zod>, Partial<Record<"element" | "rest
 export function readZod(node: Zod, read: (part: Zod) => Shape): Shape {
   const def = definitionOf(node);
   const type = typeOf(node);
+  const checks = (def.checks ?? []).map((check) => check._zod?.def ?? check);
+  if (type === "string" && checks.some(({ kind, check = kind }) => /overwrite|trim|Case/.test(check!)))
+    return marked(named(type, def.coerce), "hidden");
   switch (type) {
     case "number":
-      return numeric([def, ...(def.checks ?? []).map((check) => check._zod?.def ?? check)].map(ruleOf), def.coerce);
+      return numeric([def, ...checks].map(ruleOf), def.coerce);
     case "template_literal":
       return named("string");
     case "literal":
@@ -101,7 +104,7 @@ export function readZod(node: Zod, read: (part: Zod) => Shape): Shape {
       return node._zod?.parent ? read(node._zod.parent) : instanceOf(node._zod?.bag.Class);
     case "any":
     case "unknown":
-      return def.checks?.length ? HIDDEN : ANY;
+      return checks.length > 0 ? HIDDEN : ANY;
   }
   const inner = innerOf(node);
   if (inner === undefined) return named(type, def.coerce);
@@ -110,16 +113,17 @@ export function readZod(node: Zod, read: (part: Zod) => Shape): Shape {
   if ((inner === def.out && inner !== def.in) || def.effect?.type === "preprocess")
     return { kind: "hidden", declared: read(inner) };
   const shape = def.in || def.effect ? checked(read(inner)) : read(inner);
-  if (transforms(node)) return marked(shape);
+  if (transforms(node)) return marked(shape, "transform", inner);
   return def.in || type === "catch" ? marked(shape, "hidden") : shape;
 }
 
-/** A pipe to a string, as in `z.string().trim().pipe(z.email())`, only checks or cleans its value. */
+/** A pipe to a plain schema, as in `z.string().trim().pipe(z.email())`, only checks or cleans its value. */
 function transforms(node: Zod): boolean {
   const def = definitionOf(node);
-  return def.in
-    ? "transform" in def || !/^(string|enum|date)$/.test(typeOf(def.out))
-    : def.effect?.type === "transform";
+  if ("transform" in def || def.effect?.type === "transform") return true;
+  // A second object can strip keys before its transform, and the shape does not show which.
+  if (!def.out || (/object|record/.test(typeOf(def.in)) && typeOf(def.out) !== "transform")) return false;
+  return definitionOf(def.out).coerce || transforms(def.out);
 }
 
 function definitionOf(node: Zod): Definition {

@@ -98,7 +98,8 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
 
   /** Returns a copy that can be sent to another process. */
   function withoutCode(value: unknown, copies: Map<unknown, object>): unknown {
-    if (!isData(value)) return typeof value === "function" || typeof value === "symbol" ? undefined : value;
+    if (typeof value === "function" || typeof value === "symbol" || "~standard" in Object(value)) return undefined;
+    if (!isData(value)) return value;
     if (copies.has(value)) return copies.get(value);
     const copy = Array.isArray(value) ? [] : {};
     copies.set(value, copy);
