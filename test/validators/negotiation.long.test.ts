@@ -2,7 +2,7 @@
 import { jsonSchema, PulsarClient, type Schema, stringSchema } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { negotiate, type Role } from "@pulsewire/schemas";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { negotiatorOf } from "../../packages/client/src/schema/negotiator.ts";
 import { versionOf } from "../../packages/client/src/schema/validator-negotiator.ts";
@@ -33,7 +33,8 @@ const RELEASED = defined({ id: TEXT, n: "int" }, { __alwaysAllowNull: "true" });
 
 /**
  * The versions, oldest first; the schema; the offers of a producer, of its fallback and of a consumer; and who connects.
- * An offer is the client's `own` schema, its `strict` form, a version of the `topic`, or `none`. `!` marks a problem.
+ * An offer is the client's `own` schema, its `strict` form, a version of the `topic`, or `none`. `!` marks a problem, and
+ * `?` a warning.
  */
 const TABLE: Record<string, [AnySchema[], AnySchema, string, "both" | "producer" | "consumer" | "neither"]> = {
   "a new topic": [[], plain({ id }), "own own none", "both"],
@@ -58,7 +59,7 @@ const TABLE: Record<string, [AnySchema[], AnySchema, string, "both" | "producer"
   "a Java class that can rename a field": [[CLASS], java({ key: id, n }), "own none! none", "both"],
   "an unrelated Java class": [[CLASS], java({ sku: id }), "strict! none! strict!", "neither"],
   "a Java class after a dialect": [[java({ id, n })], CLASS, "own own own", "both"],
-  "a missing field after Java has joined": [[java({ id, n }), CLASS], java({ n }), "topic topic none", "both"],
+  "a missing field after Java has joined": [[java({ id, n }), CLASS], java({ n }), "topic? topic none", "both"],
   "a renamed field after Java has joined": [
     [java({ id, n }), CLASS],
     java({ key: id, n }),
@@ -83,18 +84,12 @@ for (const [name, of] of Object.entries({ java, python })) {
     "a field made optional": [first, of({ id: id.optional(), n }), "own topic none", "both"],
     "a renamed field": [first, of({ key: id, n }), "strict! none! strict!", "neither"],
     "an unrelated record": [[of({ id })], of({ sku: id }), "strict! none! strict!", "neither"],
-    "a missing field": [first, of({ n }), "topic topic none", "both"],
-    "a field removed after it was optional": [
-      [...first, of({ id: id.optional(), n })],
-      of({ n }),
-      "topic topic none",
-      "both",
-    ],
+    "a missing field": [first, of({ n }), "topic? topic none", "both"],
     "a missing field, without the option": [first, plain({ n }), "topic topic none", "both"],
     "a missing field of an item": [
       [of({ a: z.array(z.object({ id, n })) })],
       of({ a: z.array(z.object({ n })) }),
-      "topic topic none",
+      "topic? topic none",
       "both",
     ],
     "the same record as a definition": [first, defined({ n: "int", id: "string" }), "own topic topic", "both"],
@@ -130,9 +125,10 @@ describe.each(Object.entries(TABLE))("%s", (_, [versions, schema, offers, connec
     const own = versionOf(schema.info!);
     const known = versions.map(({ info }) => versionOf(info!)).reverse();
     const offerOf = (role: Role): string => {
-      const { offer, problem } = negotiate(role, own, negotiatorOf(schema)?.shape, known);
+      const { offer, problem, forReaders } = negotiate(role, own, negotiatorOf(schema)?.shape, known);
       return (
-        (!offer ? "none" : offer === own ? "own" : offer === own.strict ? "strict" : "topic") + (problem ? "!" : "")
+        (!offer ? "none" : offer === own ? "own" : offer === own.strict ? "strict" : "topic") +
+        (problem ? "!" : forReaders ? "?" : "")
       );
     };
     expect((["producer", "fallback", "consumer"] as const).map(offerOf).join(" ")).toBe(offers);
@@ -191,6 +187,16 @@ it("lets unrelated records of a dialect share a topic under ALWAYS_COMPATIBLE", 
   await admin().request("PUT", `${path}/schemaCompatibilityStrategy`, { body: "ALWAYS_COMPATIBLE" });
   for (const fields of [{ id }, { sku: id }, { id }, { sku: id }] as z.ZodRawShape[])
     expect(await connects(client().createProducer({ topic, schema: java(fields) }))).toBe(true);
+});
+
+it("warns once if a producer with a dialect lacks a field that the topic's consumers require", async () => {
+  const warnings = [];
+  const logger = { debug: vi.fn(), info: vi.fn(), error: vi.fn(), warn: (text) => warnings.push(text) };
+  await using own = new PulsarClient({ serviceUrl: broker().serviceUrl, logger });
+  const topic = newTopic();
+  for (const fields of [{ id, n }, { id, n, note: id.optional() }, { id, n }, { n }, { n }])
+    await own.createProducer({ topic, schema: java(fields) });
+  expect(warnings).toEqual([expect.stringMatching(/: id is required .* consumers that require it will fail$/)]);
 });
 
 it("protects a topic by an upload, before its consumer starts", async () => {

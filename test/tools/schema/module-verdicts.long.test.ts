@@ -80,6 +80,7 @@ it.each(policies)("predicts which producers and consumers can connect under %s",
 it.each([
   ["FULL/required", /Producers cannot connect.*count.*Consumers/s],
   ["FULL/relaxed", /Producers cannot connect.*BACKWARD and deploy consumers first.*Consumers can connect/s],
+  ["FULL/dialect-dropped", /is incompatible.*Producers can connect.*But key is required.*BACKWARD/s],
   ["FULL/retyped", /Producers cannot connect.*count.*Consumers cannot connect.*count/s],
   ["FULL/nested", /Producers can connect. They register a new version.\n {2}Consumers can connect/],
   ["FORWARD/avro-required", /Producers can connect.*Consumers cannot connect.*count: /s],

@@ -30,6 +30,7 @@ export async function offerToWrite<T>(
     latestSchema(context, topic, migratedToUrl).catch(unlessRetryable);
   const checked =
     !accepted && offers?.writingOf ? await decided(context, topic, await load(), offers.writingOf) : undefined;
+  if (checked?.forReaders) context.warnings.once(`${topic}: ${checked.forReaders}`, checked.forReaders);
   try {
     return await offer(accepted ?? checked?.offer ?? schema?.info);
   } catch (error) {

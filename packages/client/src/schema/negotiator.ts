@@ -25,6 +25,8 @@ export interface Reading {
   readonly offer: SchemaInfo | undefined;
   /** Why the client does not fit the topic's latest version. The topic's strategy then decides. */
   readonly problem?: string | undefined;
+  /** Why earlier readers could not read a producer's values, although the broker would accept it. */
+  readonly forReaders?: string | undefined;
   /** Whether earlier versions can change the result. */
   readonly isProvisional?: boolean | undefined;
 }

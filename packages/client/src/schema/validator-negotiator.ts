@@ -84,7 +84,8 @@ export function negotiatorFor(schema: Schema<unknown>, { shape, codec, dialect }
       if (!verdict.extended) return withAbilities({ ...(schema.bind?.(registered) ?? schema) }, { negotiator });
       const info = offerIn(verdict) as SchemaInfo;
       const type = jsonTypeOf(typeOf(info) as AvroType, dialectOf(info));
-      return { info, ...codec({ type, writer: type, dialect: dialect ?? dialectOf(info) }, false) };
+      const adopted = { info, ...codec({ type, writer: type, dialect: dialect ?? dialectOf(info) }, false) };
+      return negotiator.writingOf ? withAbilities(adopted, { negotiator }) : adopted;
     },
   };
   return negotiator;

@@ -4,7 +4,7 @@ import { fieldLike } from "../json/java-json.ts";
 import { type JsonDialect, jsonTypeOf } from "../json/json-dialect.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
 import { eventsOf } from "./avro-definition.ts";
-import { fieldFor, oncePerPair } from "./correspondence.ts";
+import { fieldFor, NOT_WRITTEN, oncePerPair } from "./correspondence.ts";
 import type { Shape } from "./shape.ts";
 import { unreadablePart } from "./topic-reading.ts";
 import { extendedDefinition, type TopicDefinition } from "./topic-writing.ts";
@@ -33,6 +33,11 @@ export interface Verdict<V> {
   readonly extended?: string;
   /** What does not fit, and the remedy. Without an `offer`, the client itself refuses the topic. */
   readonly problem?: string | undefined;
+  /**
+   * What earlier readers would lack, although the broker accepts the producer. It is no refusal, because some strategies
+   * allow that, and the protocol does not show the strategy.
+   */
+  readonly forReaders?: string | undefined;
   /** Whether earlier versions can change the verdict, although it has no problem. */
   readonly isProvisional?: boolean;
 }
@@ -40,7 +45,7 @@ export interface Verdict<V> {
 const TO_READ =
   "correct the validator, or make the field optional; to subscribe without this check, pass { definition: false } to jsonSchema";
 const TO_WRITE =
-  "keep the topic's required fields and types, and make new fields optional; to make a field optional or nullable, set the topic's compatibility strategy to BACKWARD and deploy consumers first; if the JSON is right, pass the output of `pulsewire schema get TOPIC --definition` to jsonSchema as { definition }";
+  "keep the topic's required fields and types, and make new fields optional; to remove a field or make it optional or nullable, set the topic's compatibility strategy to BACKWARD and deploy consumers first; if the JSON is right, pass the output of `pulsewire schema get TOPIC --definition` to jsonSchema as { definition }";
 
 /**
  * Returns an offer, or a refusal with its reason. `shape` is that of the validator from which `own` is derived, if it is.
@@ -72,18 +77,26 @@ export function negotiate<V extends Version>(
   return first as Verdict<V>;
 }
 
-/**
- * The fields of a dialect are nullable, so the broker alone would accept any record. A record that only lacks a field
- * passes: making that field optional registers no version, so the topic does not show whether readers still need it.
- */
+/** The fields of a dialect are nullable, so the broker alone would accept any record. */
 function firstOffer<V extends Version>(own: V, shape: Shape, latest: V, versions: readonly V[]): Verdict<V> {
   if (!latest.dialect || (own.dialect && latest.text === own.text)) return { offer: own };
   const adopted = extension(shape, latest, true);
-  if (!adopted.problem) return adopted;
+  const usual = adopted.problem ? { offer: own } : adopted;
   const { strict } = own;
-  if (!strict || versions.some((version) => version.text === own.text || !gap(strict, version))) return { offer: own };
-  if (mayRename(own, latest) && !versions.some(({ strict }) => strict)) return { offer: own, isProvisional: true };
-  return { offer: strict, problem: adopted.problem };
+  if (!strict || versions.some(({ text }) => text === own.text)) return usual;
+  const promises = versions.flatMap((version) => version.strict ?? []);
+  const addsField = adopted.problem && versions.every((version) => gap(strict, version));
+  if (addsField && (promises.length > 0 || !mayRename(own, latest))) return { offer: strict, problem: adopted.problem };
+  // A topic of several events, or one whose latest version has given up a field, no longer promises it.
+  const isPromising = latest.type?.kind === "record" && latest.type.properties.union !== true;
+  const path =
+    isPromising && everywhere(promises.map((promise) => (gap(promise, latest) ? undefined : gap(promise, own))));
+  if (!path) return { ...usual, isProvisional: !latest.strict };
+  return {
+    ...usual,
+    isProvisional: true,
+    forReaders: textOf({ path, problem: NOT_WRITTEN }, "consumers that require it will fail"),
+  };
 }
 
 function extension<V extends Version>(shape: Shape, version: V, converts: boolean): Verdict<V> {

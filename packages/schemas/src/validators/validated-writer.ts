@@ -10,7 +10,7 @@ import { type Misfit, misfitError } from "../misfit.ts";
 import { isObject } from "../plain-data.ts";
 import { alternativesOf, isEmpty, shapesIn, shapesUnder } from "./alternatives.ts";
 import type { PayloadOrigin } from "./payload.ts";
-import { INPUT, nameOf, type Pass, type PayloadValue, payloadValue, placeOf } from "./payload-value.ts";
+import { type Choice, INPUT, nameOf, type Pass, type PayloadValue, payloadValue, placeOf } from "./payload-value.ts";
 import { type SameInput, sameInput } from "./same-input.ts";
 import type { Shape } from "./shape.ts";
 import { type ShapedText, shapedText } from "./shaped-text.ts";
@@ -67,13 +67,7 @@ export class ValidatedWriter {
       const outcome = this.#textOf(this.#toValue(input, result.value, pass), input, result.value, pass);
       if (typeof outcome === "string") return outcome;
       // The structure does not show whether a default is valid, or whether a hidden part accepts its own result.
-      const places = [...new Set(outcome.map(({ path }) => placeOf(path)))];
-      const near = pass.choices.filter(({ path }) => {
-        const own = placeOf(path);
-        return places.some((place) => place.startsWith(own) || own.startsWith(place));
-      });
-      const isInside = near.every(({ kind }) => kind === INPUT) && (near.length === 0 || pass.wasRead);
-      const suspects = isInside ? pass.choices.filter(({ kind }) => kind !== INPUT).concat(near) : near;
+      const suspects = suspectsOf(outcome, pass);
       const first = suspects.reduce((least, { kind }) => Math.min(least, kind), INPUT);
       if (first === INPUT) reported ??= outcome[0];
       if (suspects.length === 0) throw misfitError(reported as Misfit);
@@ -161,6 +155,18 @@ export class ValidatedWriter {
       return false;
     }
   }
+}
+
+/** Returns the choices that can have caused some misfits: those around or inside their places, or else all doubtful ones. */
+function suspectsOf(misfits: readonly Misfit[], { choices, wasRead }: Pass): Choice[] {
+  const places = [...new Set(misfits.map(({ path }) => placeOf(path)))];
+  const near = choices.filter(({ path }) => {
+    const own = placeOf(path);
+    return places.some((place) => place.startsWith(own) || own.startsWith(place));
+  });
+  // A transform can move a value, so the cause of a misfit in its result can be anywhere.
+  const mayHaveMoved = near.every(({ kind }) => kind === INPUT) && (near.length === 0 || wasRead);
+  return mayHaveMoved ? choices.filter(({ kind }) => kind !== INPUT).concat(near) : near;
 }
 
 function isChanged(input: unknown, value: unknown, path: Misfit["path"]): boolean {

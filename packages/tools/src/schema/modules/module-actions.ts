@@ -73,7 +73,8 @@ async function resultOf(defined: DefinedTopic): Promise<Result> {
   const strategy = tested && (await registry.strategy(topic, tested));
   const producers = await admitProducer(defined, offers);
   const consumers = await admitConsumer(defined, offers, strategy);
-  const compatible = producers.isAccepted && consumers.isAccepted;
+  const harm = /^(BACKWARD|ALWAYS_COMPATIBLE)/.test(strategy ?? "") ? undefined : offers.producer.forReaders;
+  const compatible = producers.isAccepted && consumers.isAccepted && harm === undefined;
   const types = [versions.at(-1), producers.definition ?? own].flatMap(jsonTypesOf);
   const unchecked = offers.shape === undefined ? [] : blindSpots(offers.shape, types);
   const verdict = `${labelOf(defined)} is ${compatible ? "compatible" : "incompatible"} with ${topic}`;
@@ -89,6 +90,9 @@ async function resultOf(defined: DefinedTopic): Promise<Result> {
     report: [
       `${verdict}${strategy ? ` (strategy ${strategy})` : ""}.`,
       ...admissionLines("Producers", producers),
+      ...(harm === undefined
+        ? []
+        : [`    But ${harm}. Keep the field, or set the strategy BACKWARD and deploy consumers first.`]),
       ...admissionLines("Consumers", consumers),
       ...(unchecked.length === 0 ? [] : ["  The registry cannot see:"]),
       ...unchecked.map((spot) => `    ${blindSpotLine(spot)}`),

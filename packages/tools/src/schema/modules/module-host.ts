@@ -14,6 +14,8 @@ export interface Offer {
   readonly info?: SchemaInfo | undefined;
   /** Why the client itself rejects the topic. */
   readonly error?: string | undefined;
+  /** What earlier consumers would lack, although the producer can connect. */
+  readonly forReaders?: string | undefined;
 }
 
 /** What the clients of a definition do on a topic. */
@@ -85,7 +87,8 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
     return {
       producer: attempt(() => {
         const writer = negotiator?.writerFor(latest) ?? schema?.bind?.(latest) ?? schema;
-        return { info: abilitiesOf(writer).negotiator?.writingOf?.(latest, earlier).offer ?? writer?.info };
+        const checked = abilitiesOf(writer).negotiator?.writingOf?.(latest, earlier);
+        return { info: checked?.offer ?? writer?.info, forReaders: checked?.forReaders };
       }),
       fallback: offers && latest && attempt(() => ({ info: offers.fallbackFor(latest, earlier) })),
       consumer: attempt(() => {
