@@ -1,7 +1,6 @@
 import { A as AdminOptions } from './types-admin-options.d.js';
 import { M as MessageId } from './types-message-id.d.js';
-import { P as PulsarError, a as PulsarErrorCode } from './types-errors.d.js';
-import './types-authentication.d.js';
+import { P as PulsarError, a as PulsarErrorCode } from './types-authentication.d.js';
 interface RequestOptions {
     signal?: AbortSignal | undefined;
     timeoutMs?: number | undefined;

@@ -1,10 +1,8 @@
-import { P as PulsarError } from './types-errors.d.js';
-import { b as ClientRuntime } from './types-authentication.d.js';
+import { P as PulsarError, e as ClientRuntime } from './types-authentication.d.js';
 import { P as PulsarClientOptions } from './types-client-options.d.js';
 import { A as AdminOptions } from './types-admin-options.d.js';
 import './types-message-id.d.js';
 import './types-telemetry.d.js';
-import './types-producer-message.d.js';
 import './types-schema.d.js';
 interface EntryPosition {
     readonly ledgerId: number;

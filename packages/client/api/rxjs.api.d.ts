@@ -1,9 +1,16 @@
-import { P as PulsarError } from './types-errors.d.js';
+import { P as PulsarClientOptions } from './types-client-options.d.js';
+import { D as DrainOptions, h as CloseResult, i as CloseOptions, m as CircuitBreakerOptions, a as ConsumerOptions, C as Consumer, R as Reader, e as TopicToRead, d as TopicToWrite, V as ValueToSend, P as Producer, f as ReaderOptions, S as ReaderSettings, g as TableViewOptions } from './types-table-view-options.d.js';
+import { P as PulsarError } from './types-authentication.d.js';
 import { ObservableInput, OperatorFunction, Observable } from 'rxjs';
-import { m as CircuitBreakerOptions, a as ConsumerOptions, C as Consumer, R as Reader, e as TopicToRead, P as Producer, f as ReaderOptions, S as ReaderSettings, g as TableViewOptions } from './types-table-view-options.d.js';
-import { M as Message, P as ProducerMessage, B as BareMessage } from './types-producer-message.d.js';
+import { M as Message, S as SendOptions, P as ProducerMessage, B as BareMessage } from './types-telemetry.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 import './types-schema.d.js';
+interface LightClient extends AsyncDisposable {
+    readonly [Symbol.toStringTag]: "LightClient";
+    close(options: DrainOptions): Promise<CloseResult>;
+    close(options?: CloseOptions): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
+}
 interface ConnectionStatus {
     readonly connected: boolean;
     readonly state: "idle" | "connecting" | "connected" | "disconnected" | "closed";
@@ -40,6 +47,10 @@ interface MessagesOptions {
 }
 declare function messages$<T>(source: Consumer<T> | Reader<T>, options?: MessagesOptions): Observable<Delivery<T>>;
 declare function messages$<T = Uint8Array>(client: Subscribing, consumer: ConsumerOptions<T, TopicToRead<T>>, options?: MessagesOptions): Observable<Delivery<T>>;
+interface SendingClient {
+    send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options?: SendOptions): Promise<MessageId>;
+}
+declare function send$<T = Uint8Array>(client: LightClient | SendingClient, topic: TopicToWrite<T>, value: ValueToSend<T> | null, options?: SendOptions): Observable<MessageId>;
 interface SendToOptions {
     maxInFlight?: number | undefined;
     maxBuffered?: number | undefined;
@@ -55,8 +66,9 @@ interface WatchOptions<T = Uint8Array> extends Omit<ReaderSettings<T, TopicToRea
 interface WatchedMessage<T = Uint8Array> extends Message<T> {
     readonly position: string;
 }
-declare function watch$<T = Uint8Array>(client: ViewClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
-declare function table$<T = Uint8Array>(client: ViewClient, options: TableViewOptions<T, TopicToRead<T>>): Observable<ReadonlyMap<string, T>>;
-declare function status$(client: ViewClient): Observable<ConnectionStatus>;
-export { Delivery, acknowledging, mergeMapByKey, messages$, sendTo, status$, table$, watch$ };
-export type { AcknowledgingOptions, ConnectionStatus, MergeMapByKeyOptions, MessagesOptions, SendToOptions, Sendable, Subscribing, ViewClient, WatchOptions, WatchedMessage, Work };
+declare function watch$<T = Uint8Array>(client: ViewClient | LightClient, options: WatchOptions<T>): Observable<WatchedMessage<T>>;
+declare function table$<T = Uint8Array>(client: ViewClient | LightClient, options: TableViewOptions<T, TopicToRead<T>>): Observable<ReadonlyMap<string, T>>;
+declare function status$(client: ViewClient | LightClient): Observable<ConnectionStatus>;
+declare function createClient(options: PulsarClientOptions): LightClient;
+export { Delivery, acknowledging, createClient, mergeMapByKey, messages$, send$, sendTo, status$, table$, watch$ };
+export type { AcknowledgingOptions, ConnectionStatus, LightClient, MergeMapByKeyOptions, MessagesOptions, SendToOptions, Sendable, Subscribing, ViewClient, WatchOptions, WatchedMessage, Work };

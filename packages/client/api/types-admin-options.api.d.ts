@@ -1,4 +1,4 @@
-import { A as Authentication, C as ClientTlsOptions, b as ClientRuntime } from './types-authentication.d.js';
+import { A as Authentication, C as ClientTlsOptions, e as ClientRuntime } from './types-authentication.d.js';
 interface AdminOptions {
     serviceUrl: string;
     authentication?: Authentication | undefined;

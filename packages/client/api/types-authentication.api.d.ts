@@ -170,6 +170,93 @@ interface Page {
     readonly isOffline: boolean;
     observe(onHidden: () => void, onChanged: () => void): () => void;
 }
+type ClientErrorCode =
+"Aborted"
+ | "AdminRequestFailed"
+ | "AlreadyClosed"
+ | "ConnectFailed"
+ | "ConnectTimeout"
+ | "ConnectionClosed"
+ | "CryptoError"
+ | "CumulativeAcknowledgementNotAllowed"
+ | "InvalidConfiguration"
+ | "InvalidMessage"
+ | "InvalidServiceUrl"
+ | "MemoryBufferIsFull"
+ | "MessageTooBig"
+ | "ProducerQueueIsFull"
+ | "ProtocolViolation"
+ | "SchemaDecoding"
+ | "SchemaEncoding"
+ | "SchemaUnavailable"
+ | "Timeout"
+ | "TlsFailed"
+ | "TooManyLookupRedirects"
+ | "TooManyPartitions"
+ | "TransactionHasFailedOperation"
+ | "Unsupported";
+type ServerErrorName =
+"AuthenticationError"
+ | "AuthorizationError"
+ | "ChecksumError"
+ | "ConsumerAssignError"
+ | "ConsumerBusy"
+ | "ConsumerNotFound"
+ | "IncompatibleSchema"
+ | "InvalidTopicName"
+ | "InvalidTxnStatus"
+ | "MetadataError"
+ | "NotAllowedError"
+ | "PersistenceError"
+ | "ProducerBlockedQuotaExceededError"
+ | "ProducerBlockedQuotaExceededException"
+ | "ProducerBusy"
+ | "ProducerFenced"
+ | "ServiceNotReady"
+ | "SubscriptionNotFound"
+ | "TooManyRequests"
+ | "TopicNotFound"
+ | "TopicTerminatedError"
+ | "TransactionConflict"
+ | "TransactionCoordinatorNotFound"
+ | "TransactionNotFound"
+ | "UnknownError"
+ | "UnsupportedVersionError";
+type PulsarErrorCode = ClientErrorCode | ServerErrorName;
+interface PulsarErrorOptions extends ErrorOptions {
+    retryable?: boolean | undefined;
+    serverError?: ServerErrorName | undefined;
+}
+declare class PulsarError extends Error {
+    static readonly name: string;
+    readonly code: PulsarErrorCode;
+    readonly serverError: ServerErrorName | undefined;
+    readonly retryable: boolean;
+    constructor(code: PulsarErrorCode, detail: string, options?: PulsarErrorOptions);
+}
+declare class InvalidConfigurationError extends PulsarError {
+    static readonly name: string;
+    constructor(detail: string, options?: ErrorOptions);
+}
+declare class ConnectionError extends PulsarError {
+    static readonly name: string;
+}
+declare class TimeoutError extends PulsarError {
+    static readonly name: string;
+    constructor(detail: string, options?: ErrorOptions);
+}
+declare class SchemaError extends PulsarError {
+    static readonly name: string;
+}
+declare class AlreadyClosedError extends PulsarError {
+    static readonly name: string;
+    constructor(detail: string);
+}
+declare class ServerResponseError extends PulsarError {
+    #private;
+    static readonly name: string;
+    constructor(error: number, detail: string);
+}
 interface ClientCertificate {
     readonly cert: string;
     readonly key: string;
@@ -184,5 +271,5 @@ declare function basicAuthentication(options: {
     userId: string;
     password: string;
 }): Authentication;
-export { basicAuthentication as c, tokenAuthentication as t };
-export type { Authentication as A, ClientTlsOptions as C, ClientCertificate as a, ClientRuntime as b };
+export { InvalidConfigurationError as I, PulsarError as P, SchemaError as S, TimeoutError as T, AlreadyClosedError as b, ConnectionError as f, ServerResponseError as h, basicAuthentication as i, tokenAuthentication as t };
+export type { Authentication as A, ClientTlsOptions as C, PulsarErrorCode as a, ClientCertificate as c, ClientErrorCode as d, ClientRuntime as e, ServerErrorName as g };

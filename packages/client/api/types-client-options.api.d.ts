@@ -1,6 +1,5 @@
-import { A as Authentication, C as ClientTlsOptions, b as ClientRuntime } from './types-authentication.d.js';
-import { P as PulsarError } from './types-errors.d.js';
-import { T as Telemetry } from './types-telemetry.d.js';
+import { P as PulsarError, A as Authentication, C as ClientTlsOptions, e as ClientRuntime } from './types-authentication.d.js';
+import { h as Telemetry } from './types-telemetry.d.js';
 interface Logger {
     debug(text: string): void;
     info(text: string): void;

@@ -1,7 +1,7 @@
-import { T as Transaction, M as Message, a as TransactionOptions, P as ProducerMessage, B as BareMessage, S as SendOptions } from './types-producer-message.d.js';
+import { T as Transaction, M as Message, a as TransactionOptions, P as ProducerMessage, B as BareMessage, S as SendOptions } from './types-telemetry.d.js';
 import { S as Schema } from './types-schema.d.js';
 import { M as MessageId, a as CompressionName } from './types-message-id.d.js';
-import { P as PulsarError } from './types-errors.d.js';
+import { P as PulsarError } from './types-authentication.d.js';
 interface ConsumerStats {
     readonly messagesReceived: number;
     readonly bytesReceived: number;
