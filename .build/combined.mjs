@@ -32,7 +32,7 @@ function addPackage(name) {
     let text = readFileSync(join(folder, file), "utf8");
     text = text.replaceAll(/(require\(|from |import[ (])(["'])@pulsewire\/(?=client|server)/g, "$1$2pulsewire/");
     // A module must not mix its own chunks with an entry of the separate package.
-    for (const [, own] of entries) text = text.replaceAll(new RegExp(`(?<=require\\(["']\\./)(?=${own})`, "g"), "own-");
+    for (const [, own] of entries) text = text.replaceAll(`require("./${own}")`, `require("./own-${own}")`);
     writeFileSync(join(folder, file), text);
   }
   for (const [entry, file] of entries) {

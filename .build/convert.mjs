@@ -14,7 +14,7 @@ function plainExports(names) {
   return `{ const { ${list} } = module.exports; module.exports = { __esModule: true, ${list} }; }`;
 }
 
-/** Returns a file of `bundle` as a CommonJS chunk, in the form of `commonJsChunks`. */
+/** Returns a file of `bundle` as a CommonJS chunk, like those of `link`. */
 export async function convert({ fileName, code, map, imports, exports = [] }, { intro, outro, loading }) {
   const { name } = parse(fileName);
   const inlineMap = map

@@ -11,7 +11,7 @@ import { bundle, compile } from "./compile.mjs";
 import { convert } from "./convert.mjs";
 import { declarations } from "./declarations.mjs";
 import { lineMap } from "./line-map.mjs";
-import { commonJsChunks, link, pageModules } from "./link.mjs";
+import { link } from "./link.mjs";
 import { notices } from "./notices.mjs";
 import { folderOf } from "./packages.mjs";
 import { fewChunks, importedLibraries, pageStubs, separateCommonJs } from "./plugins.mjs";
@@ -167,13 +167,12 @@ async function buildModules(node) {
 
 /** Builds the code for Node and for browsers with Rollup, so that programs load the least. Returns the source files. */
 async function buildLinked() {
-  const entryPoints = { ...node, ...programs };
-  const names = Object.keys(entryPoints);
-  for (const [name, source] of Object.entries(browser)) if (source !== node[name]) entryPoints[`page-${name}`] = source;
-  const { modules, inputs } = await compile({ ...forNode, entryPoints });
-  const linked = await link(entryPoints, modules);
-  writeCommonJs(await commonJsChunks(linked, names, hooks));
-  for (const { fileName, code } of await pageModules(linked, browser)) writeModule(`browser/${fileName}`, code);
+  const all = { ...node };
+  for (const [name, source] of Object.entries(browser)) if (source !== node[name]) all[`page-${name}`] = source;
+  const { modules, inputs } = await compile({ ...forNode, entryPoints: all });
+  const { chunks, pages } = await link(modules, { all, node, browser }, hooks);
+  writeCommonJs(chunks);
+  for (const { fileName, code } of pages) writeModule(`browser/${fileName}`, code);
   return inputs;
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, isAbsolute, join, parse, relative, resolve } from "node:path";
-import { brotliCompressSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 
 /** Replaces modules that browsers do not support by ones that throw an error. */
 export function pageStubs(names) {
@@ -91,6 +91,9 @@ export const smallProtobufjs = {
   },
 };
 
+/** The highest quality takes seconds, and saves only 10 KB. */
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
+
 /**
  * Embeds the file `zstd.wasm`, which `@bokuweb/zstd-wasm` reads from its folder, because an application's bundle would
  * lose it. The library gets a file system with only that file. Brotli reduces it to a third.
@@ -106,7 +109,7 @@ export const embeddedZstd = {
     setup.onLoad({ filter: /.*/, namespace: "embedded" }, ({ path, pluginData: folder }) => ({
       contents: `
         import { brotliDecompressSync } from "node:zlib";
-        const content = "${brotliCompressSync(readFileSync(join(folder, path))).toString("base64")}";
+        const content = "${brotliCompressSync(readFileSync(join(folder, path)), BROTLI).toString("base64")}";
         export const resolve = (_folder, file) => file;
         export const readFile = async () => brotliDecompressSync(Buffer.from(content, "base64"));`,
     }));

@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { outputOf } from "../interop/process.ts";
 import { project } from "./kit.ts";
@@ -32,6 +34,13 @@ export function testLazyLoading(): void {
   it("a new client loads none of Node's larger modules", async () => {
     const names: string[] = JSON.parse(await outputOf(process.execPath, ["-e", IMPORT_PROGRAM], project));
     expect(names.filter((name) => /^node:(net|crypto|dns|https?|tls|zlib)$/.test(name))).toEqual(["node:net"]);
+  });
+
+  it("no entry of the client loads another one, which a test may have mocked", () => {
+    const dist = join(project, "node_modules", "@pulsewire", "client", "dist");
+    const loadsEntry = (file: string): boolean =>
+      /require\(["']\.\/(?!chunk-|outside|node-libraries)/.test(readFileSync(join(dist, file), "utf8"));
+    expect(readdirSync(dist).filter((file) => file.endsWith(".cjs") && loadsEntry(file))).toEqual([]);
   });
 
   it("the JSON WebSocket API does not need the client's package", async () => {
