@@ -36,6 +36,18 @@ describe.each([
   ["PulsarClient", full],
   ["a light client", light],
 ])("with %s", (_, connect) => {
+  test.each([watch$, table$])("drains while %o is busy", async (view$) => {
+    await using t = await start();
+    const client = connect(t);
+    for (const batch of ["abc", "def"]) await sendAll(t, [...batch]);
+    let closing: unknown;
+    const seen = record(view$(client, { topic, ...(view$ === watch$ && { startMessageId }) }), () => {
+      closing ??= client.close({ drain: true });
+    });
+    await t.time.advance(5000);
+    expect([await closing, seen.end, await readersOf(t)]).toEqual([{ drained: true }, "complete", []]);
+  });
+
   describe("watch$", () => {
     test("gives each subscriber all later messages, and completes with the client", async () => {
       await using t = await start();

@@ -140,7 +140,7 @@ export function table$<T>(
       const error = await view.whenEnded();
       timer?.cancel();
       if (timer !== undefined) emit(new Map(view));
-      throw error;
+      if (!(error instanceof AlreadyClosedError)) throw error;
     },
   );
 }
@@ -166,7 +166,7 @@ export function status$(client: ViewClient | LightClient, ...surplus: unknown[])
   );
 }
 
-/** Opens a source for each subscriber, and closes it when the subscriber leaves or `follow` has ended. */
+/** Opens a source for each subscriber, and closes it when the subscriber leaves or `follow` has failed. */
 function viewOf<S extends { close(): Promise<void> }, V>(
   client: Client,
   open: (link: StreamLink) => Promise<S>,
@@ -182,8 +182,11 @@ function viewOf<S extends { close(): Promise<void> }, V>(
     const run = async (): Promise<void> => {
       const source = await outlasting(client, signal, () => open({ signal, onError: end }));
       // The stream has ended by then, and the broker drops a reader with its connection.
-      to.add(() => void Promise.allSettled([source.close()]));
+      const close = (): void => void Promise.allSettled([source.close()]);
+      to.add(close);
       if (!signal.aborted) await follow(source, emit, signal);
+      // The client is closing the source. A second call would cut its drain short.
+      to.remove(close);
     };
     run().then(end, end);
     return () => abort.abort();
