@@ -7,7 +7,7 @@ import {
   ProtocolError,
   ServerError,
 } from "@pulsewire/protocol";
-import type { Clock, Codec, Random } from "@pulsewire/runtime";
+import { type Clock, type Codec, joined, type Random } from "@pulsewire/runtime";
 import type { TokenBucket } from "../../broker/limits/token-bucket.ts";
 import { againstPolicy } from "../../broker/violations.ts";
 import { commandOf, DELIVERY_BYTES_MAX, FrameSplitter, typeOf } from "../frame-splitter.ts";
@@ -214,14 +214,7 @@ export class PageGuard {
   #forward(command: Command, entry: readonly Uint8Array[] = []): void {
     if (this.#state === "closed") return;
     const entryBytes = entry.reduce((sum, part) => sum + part.length, 0);
-    const head = encodeFrame(command, entryBytes);
-    const frame = new Uint8Array(head.length + entryBytes);
-    let offset = 0;
-    for (const part of [head, ...entry]) {
-      frame.set(part, offset);
-      offset += part.length;
-    }
-    this.#options.fromClient(frame);
+    this.#options.fromClient(joined([encodeFrame(command, entryBytes), ...entry]));
   }
 
   #onAnswer(answer: Command, frame: Uint8Array): void {
