@@ -93,16 +93,14 @@ async function report<T>(work: () => Promise<T>): Promise<T> {
   return result;
 }
 
-// This also loads Node's sockets before the measurement, as the HTTP server of a service does.
-const input = createInterface({ input: process.stdin }).once("close", () => process.exit());
-const lines = input[Symbol.asyncIterator]();
-
 const endpoint = await report(async () => {
   const opened = await open(JSON.parse(process.argv[2] as string));
   await opened.send(orderOf(0));
   return opened;
 });
 
+const input = createInterface({ input: process.stdin }).once("close", () => process.exit());
+const lines = input[Symbol.asyncIterator]();
 await report(async () => {
   const perMs = Number((await lines.next()).value) / 1000;
   await endpoint.listen((order) => void latenciesMs.push(performance.now() - order.sentAt));
