@@ -18,6 +18,8 @@ const OUTPUT = {
   write: false,
 };
 const BUNDLING = { ...OUTPUT, bundle: true, splitting: true, conditions: ["source"], chunkNames: "chunk-[hash]" };
+/** esbuild names the function around each CommonJS file by its path, which no minifier removes from a page. */
+const WRAPPER_NAME = /(__commonJS\(\{\s+)"[^"]+"/g;
 
 function filesOf({ outputFiles, metafile }) {
   const texts = new Map(outputFiles.map(({ path, text }) => [path, text]));
@@ -60,7 +62,7 @@ export async function compile({ plugins = [], sourcemap, ...options }) {
   const modules = new Map();
   for (const { source, code, map } of [...filesOf(compiled), ...libraries.files]) {
     modules.set(resolve(source), {
-      code: withoutDocstrings(code),
+      code: withoutDocstrings(code).replaceAll(WRAPPER_NAME, "$1load"),
       map: map && { ...map, sources: [basename(source)] },
       imports: new Map(importsOf(source).map(({ original, path }) => [original ?? path, resolve(path)])),
       isCommonJs: isCommonJs(source),
