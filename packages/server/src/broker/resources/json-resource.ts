@@ -52,7 +52,10 @@ export class JsonResource<T> {
     for (let attempt = 0; attempt < UPDATE_ATTEMPTS_MAX; attempt++) {
       const before = await this.#read(key);
       if (before === undefined && initial === undefined) throw new ResourceError("NotFound", key);
+      const text = JSON.stringify(before?.value);
       const after = change(before?.value ?? (initial as T));
+      // All partitions of a topic can make the same change at once. Writing it again would make the others start over.
+      if (attempt > 0 && JSON.stringify(after) === text) return after;
       try {
         const expectedVersion = before?.version ?? -1;
         await guard(() => this.#store.put(key, encode(after), { expectedVersion }));

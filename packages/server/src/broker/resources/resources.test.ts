@@ -211,3 +211,11 @@ describe("the schema registry", () => {
     await expect(change).rejects.toMatchObject({ code: ServerError.IncompatibleSchema });
   });
 });
+
+it("registers the first schema of 64 partitions at once", async () => {
+  const schema = { type: SchemaType.String, data: new Uint8Array(0), properties: {} };
+  const adding = Array.from({ length: 64 }, (_, i) =>
+    resources.schemas.add(TopicName.parse(`t-partition-${i}`), schema, "FULL"),
+  );
+  expect(await Promise.all(adding)).toEqual(Array(64).fill(0));
+});
