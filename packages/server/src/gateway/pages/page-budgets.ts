@@ -1,5 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/runtime";
+import type { Clock, Timer } from "@pulsewire/runtime";
 import { TokenBucket } from "../../broker/limits/token-bucket.ts";
 import type { PageIdentity } from "./page-identity.ts";
 import { BURST_S, type PageRules, REQUESTS_PER_SECOND } from "./page-rules.ts";
@@ -77,6 +77,9 @@ interface PageRatesOptions {
 
 interface Lease {
   readonly budget: Budget;
+  readonly perSecond: number;
+  /** What would be left if only this connection counted. */
+  readonly own: TokenBucket;
   /** Set if another visitor may have spent the budget. */
   readonly reserve: TokenBucket | undefined;
 }
@@ -86,6 +89,7 @@ export class PageRates {
   readonly #options: PageRatesOptions;
   readonly #identity: PageIdentity;
   readonly #leases = new Map<Rate, Lease>();
+  #timer: Timer | undefined;
 
   constructor(options: PageRatesOptions, identity: PageIdentity) {
     this.#options = options;
@@ -108,15 +112,38 @@ export class PageRates {
     if (ofBytes === undefined) throw exceeded(`${bytesPerSecond} unpacked bytes a second (--max-byte-rate)`);
     ofMessages.take(messages);
     ofBytes.take(bytes);
+    this.#lease("messages").own.take(messages);
+    this.#lease("bytes").own.take(bytes);
+  }
+
+  /** Waits while only the use of other connections keeps an entry out. Never settles if the connection closes meanwhile. */
+  awaitOthers(messages: number): Promise<void> | undefined {
+    const waitMs = Math.max(this.#waitMs("messages", messages), this.#waitMs("bytes", 1));
+    if (waitMs <= 0) return undefined;
+    return new Promise((resolve) => {
+      this.#timer = this.#options.clock.setTimer(waitMs, () => resolve(this.awaitOthers(messages)));
+    });
+  }
+
+  #waitMs(rate: Rate, count: number): number {
+    const { budget, own, perSecond } = this.#lease(rate);
+    const nowMs = this.#options.clock.monotonicMs();
+    const needed = Math.min(count, perSecond * BURST_S);
+    return own.available(nowMs) < needed
+      ? 0
+      : Math.ceil(((needed - budget.bucket.available(nowMs)) * 1000) / perSecond);
   }
 
   /** Counts a further chunk of an admitted message. */
   addChunk(bytes: number): void {
     this.#lease("messages").budget.bucket.take(1);
-    this.#lease("bytes").budget.bucket.take(bytes);
+    const { budget, own } = this.#lease("bytes");
+    budget.bucket.take(bytes);
+    own.take(bytes);
   }
 
   close(): void {
+    this.#timer?.cancel();
     for (const { budget } of this.#leases.values()) this.#options.budgets.release(budget);
     this.#leases.clear();
   }
@@ -140,12 +167,13 @@ export class PageRates {
     const used = budgets.acquire(key, isPersonal);
     const budget = used ?? budgets.create(key, isPersonal, burstBucket(perSecond, clock));
     const mayBeOther = used !== undefined && !isPersonal && (credentials === undefined || credentials !== used.spender);
-    if (mayBeOther)
-      budget.reserve ??= new TokenBucket(
-        { tokens: Math.ceil(perSecond * RESERVE_SHARE), periodMs: 1000 },
-        clock.monotonicMs(),
-      );
-    const lease = { budget, reserve: mayBeOther ? budget.reserve : undefined };
+    if (mayBeOther) budget.reserve ??= burstBucket(Math.ceil(perSecond * RESERVE_SHARE), clock);
+    const lease = {
+      budget,
+      perSecond,
+      own: burstBucket(perSecond, clock),
+      reserve: mayBeOther ? budget.reserve : undefined,
+    };
     this.#leases.set(rate, lease);
     return lease;
   }

@@ -58,6 +58,16 @@ export class PageEntries {
     entry: Uint8Array,
     producer: PageProducer | undefined,
   ): Uint8Array[] | Promise<Uint8Array[]> {
+    // A reconnected producer repeats messages that the broker may have stored, so a refusal could be untrue.
+    const waiting = producer?.hasReconnected ? this.#rates.awaitOthers(send.numMessages ?? 1) : undefined;
+    return andThen(waiting, () => this.#admit(send, entry, producer));
+  }
+
+  #admit(
+    send: CommandSend,
+    entry: Uint8Array,
+    producer: PageProducer | undefined,
+  ): Uint8Array[] | Promise<Uint8Array[]> {
     // The new checksum would hide the damage.
     if (!verifyChecksum(entry)) throw new Refusal("the checksum of the message is wrong", ServerError.ChecksumError);
     const parsed = parseEntry(entry);

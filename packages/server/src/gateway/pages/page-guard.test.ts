@@ -36,7 +36,7 @@ function gatewayWith(settings) {
   const clock = new ManualClock();
   const rules = { ...PAGE_DEFAULTS, bytesPerSecond: 4000, ...settings };
   const shared = { clock, rules, codec, random, budgets: new PageBudgets(), frameBytesMax: 1e6 };
-  const dial = async (claims = { sub: "anna" }) => {
+  const dial = async (claims = { sub: "anna" }, epoch = 0) => {
     const passed = [];
     const answers = [];
     const guard = new PageGuard({
@@ -48,7 +48,7 @@ function gatewayWith(settings) {
       },
       ...{ fromBroker: vi.fn(), onAuthenticated: vi.fn(), onRejected: vi.fn(), onFlood: vi.fn(), onFull: vi.fn() },
     });
-    guard.fromClient(frameOf("PRODUCER", { topic: "t", producerId: 1, requestId: 1 }));
+    guard.fromClient(frameOf("PRODUCER", { topic: "t", producerId: 1, requestId: 1, epoch }));
     const sendEntry = (entry) => {
       guard.fromClient(frameOf("SEND", { producerId: 1, sequenceId: 0 }, entry));
       return answers.pop()?.body.message ?? "ok";
@@ -56,8 +56,8 @@ function gatewayWith(settings) {
     const accept = () => guard.fromBroker(frameOf("CONNECTED", { serverVersion: "" }));
     return { guard, passed, answers, accept, sendEntry, send: (payload, more) => sendEntry(entryOf(payload, more)) };
   };
-  const connect = async (claims) => {
-    const page = await dial(claims);
+  const connect = async (claims, epoch) => {
+    const page = await dial(claims, epoch);
     page.accept();
     return page;
   };
@@ -101,9 +101,9 @@ it("keeps a debt over reconnections and renewed tokens, and leaves others of the
   expect(await visit({ sub: "a" }, 60_000)).toBe("ok");
   await connect({ sub: "a" });
   expect(await visit({ sub: "a" }, 1)).toContain("--max-byte-rate");
-  expect(await visit({ sub: "a", exp: 1 }, 1000)).toContain("--max-byte-rate");
-  expect(await visit({ sub: "a", exp: 2 }, 150)).toBe("ok");
-  expect(await visit({ sub: "a", exp: 3 }, 150)).toContain("--max-byte-rate");
+  expect(await visit({ sub: "a", exp: 1 }, 2000)).toContain("--max-byte-rate");
+  expect(await visit({ sub: "a", exp: 2 }, 750)).toBe("ok");
+  expect(await visit({ sub: "a", exp: 3 }, 750)).toContain("--max-byte-rate");
   expect(await visit({ sub: "b" }, 60_000)).toBe("ok");
   await clock.advance(11_000);
   expect(await visit({ sub: "a" }, 1000)).toBe("ok");
@@ -118,12 +118,26 @@ it.each([
   expect(pages.filter((page) => page.send(bytes(15_000)) === "ok")).toHaveLength(admitted);
 });
 
+it("delays the repeated messages of a reconnected producer until its rate allows them", async () => {
+  const { clock, connect } = gatewayWith();
+  const lost = await connect();
+  lost.send(bytes(60_000));
+  lost.guard.close();
+  const { send, passed, answers } = await connect(undefined, 1);
+  expect(send(bytes(60_000))).toBe("ok");
+  await clock.advance(9000);
+  expect(passed).toHaveLength(1);
+  await clock.advance(2000);
+  await expect.poll(() => passed.length).toBe(2);
+  expect([answers.length, send(bytes(1))]).toEqual([0, expect.stringContaining("--max-byte-rate")]);
+});
+
 it("gives invented credentials no new rates if the cluster may be open", async () => {
   const { connect } = gatewayWith({ allowsAnonymous: true });
   const page = await connect({ sub: "a" });
   page.send(bytes(60_000));
   page.guard.close();
-  expect((await connect({ sub: "b" })).send(bytes(1000))).toContain("--max-byte-rate");
+  expect((await connect({ sub: "b" })).send(bytes(2000))).toContain("--max-byte-rate");
 });
 
 it("forgets the oldest idle budget, and none that is in use", () => {

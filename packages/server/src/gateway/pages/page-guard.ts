@@ -232,6 +232,10 @@ export class PageGuard {
     const { rules, clock, random, claimed, onAuthenticated } = this.#options;
     // After a challenge, the cluster has accepted other credentials than those in CONNECT.
     const identity = this.#wasChallenged ? ANONYMOUS : claimed;
+    if (rules.identityClaim !== undefined && identity.credentials !== undefined && !identity.isPersonal)
+      this.#log(
+        `its own identity: the token lacks the claim ${rules.identityClaim} (--identity-claim), so the page continues as its role`,
+      );
     const page = { rules, clock, random, identity, schemas: new PageSchemas(this.#requests, rules, protocolVersion) };
     const rates = new PageRates(this.#options, identity);
     this.#session = { page, rates, entries: new PageEntries(this.#options, page, rates) };
