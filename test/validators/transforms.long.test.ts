@@ -212,3 +212,70 @@ it("stores the defaults under a transform of valibot, arktype and Effect", () =>
   ])
     expectStoredDefaults(validator, [{ k: 2 }, { k: 1 }]);
 });
+
+function nextDay(date) {
+  date.setUTCDate(date.getUTCDate() + 1);
+  return date;
+}
+const inCents = (price) => Object.assign(price, { n: price.n * 100 });
+function circular() {
+  const row = { id: 1 };
+  return Object.assign(row, { self: row });
+}
+
+it.each([
+  [
+    "a date that zod's transform changes",
+    z.object({ a: z.date().transform(nextDay) }),
+    new Date(0),
+    new Date(86_400_000),
+  ],
+  [
+    "a date that valibot's transform changes",
+    v.object({ a: v.pipe(v.date(), v.transform(nextDay)) }),
+    new Date(0),
+    new Date(86_400_000),
+  ],
+  ["an object that a morph changes", type({ a: type({ n: "number" }).pipe(inCents) }), { n: 1 }, { n: 100 }],
+  ["an array that a morph changes", type({ a: type("number[]").pipe((a) => a.reverse()) }), [1, 2], [2, 1]],
+  [
+    "an object that preprocess changes",
+    z.object({ a: z.preprocess(inCents, z.object({ n: z.number() })) }),
+    { n: 1 },
+    { n: 100 },
+  ],
+  [
+    "a bigint beside a number",
+    z.object({ a: z.union([z.number(), z.string(), z.bigint().transform(String)]) }),
+    5n,
+    "5",
+  ],
+  [
+    "a bigint in a transformed union",
+    z.object({
+      a: z.union([z.number(), z.string(), z.bigint()]).transform((x) => (typeof x === "bigint" ? `${x}` : x)),
+    }),
+    5n,
+    "5",
+  ],
+  [
+    "a circular part that a transform drops",
+    z.object({ a: z.looseObject({ id: z.number() }).transform(({ id }) => ({ id })) }),
+    circular(),
+    { id: 1 },
+  ],
+  [
+    "keys that a transform merges",
+    z.object({
+      a: z.record(
+        z.string().transform((key) => key.toLowerCase()),
+        z.string().transform((text) => `${text}!`),
+      ),
+    }),
+    { A: "1", a: "2" },
+    { a: "2!" },
+  ],
+])("delivers the validator's result for %s", (_, validator, a, expected) => {
+  const schema = jsonSchema(validator);
+  expect(schema.decode(schema.encode({ a }))).toEqual({ a: expected });
+});

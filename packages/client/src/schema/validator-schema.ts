@@ -14,6 +14,7 @@ import {
   ValidatedReader,
   ValidatedWriter,
 } from "@pulsewire/schemas";
+import { snapshotOf } from "../kit/snapshot.ts";
 import { textDecoder, textEncoder } from "../kit/text-codec.ts";
 import { definitionText, jsonInfo, textOf, typeOf } from "./definition.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
@@ -45,7 +46,7 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     const writer = once(() => new ValidatedWriter(reader(), origin, isDerived));
     return {
       encode: withInput(
-        textEncoder((value) => writer().write(value)),
+        textEncoder((value) => writer().write(value, snapshotOf)),
         { shape: () => reader().shape, restore: (text) => reader().validate(text, origin).given },
       ),
       decode: textDecoder((text) => (validateReceived ? reader().read(text, origin) : parse(text))),

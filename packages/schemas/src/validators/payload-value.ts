@@ -76,7 +76,9 @@ export function payloadValue(root: Shape): PayloadValue {
       let value = typeof input === "object" ? parts(input, output, pass, within) : undefined;
       if (value === undefined) {
         // An instance without its own JSON would arrive without its class.
-        const fits = input === undefined || (members.length > 0 && (isData(input, 0) || hasOwnJson(input)));
+        const hasForm = members.length > 0 && (isData(input, 0) || hasOwnJson(input));
+        // A small bigint would arrive as a number, if that is valid too.
+        const fits = input === undefined || (hasForm && !(typeof input === "bigint" && narrow("number")(0).length > 0));
         // A consumer could compute another default, and other languages need the result of a coercion.
         const needsOutput =
           !isKept ||
@@ -155,7 +157,8 @@ export function payloadValue(root: Shape): PayloadValue {
         const made: typeof given = isAlike ? Object(isKept && hasOwnJson(output) ? output.toJSON() : output) : {};
         if (isKept && !isPlain(given)) pass.doubts++;
         const first = isKept ? given : made;
-        const result = { ...first };
+        // A dictionary keeps the order of its input, because a transform of its keys can let the last one win.
+        const result = { ...(names.length === 0 && given), ...first };
         const put = (key: string, part: unknown, other: unknown): void => {
           if (part !== other) {
             path.push(key);

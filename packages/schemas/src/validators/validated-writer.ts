@@ -12,7 +12,7 @@ import { alternativesOf, isEmpty, shapesIn, shapesUnder } from "./alternatives.t
 import type { PayloadOrigin } from "./payload.ts";
 import { type Choice, INPUT, nameOf, type Pass, type PayloadValue, payloadValue, placeOf } from "./payload-value.ts";
 import { type SameInput, sameInput } from "./same-input.ts";
-import type { Shape } from "./shape.ts";
+import type { Shape, UnionShape } from "./shape.ts";
 import { type ShapedText, shapedText } from "./shaped-text.ts";
 import { issuesError, pathOf, validate } from "./standard-validator.ts";
 import type { ValidatedReader } from "./validated-reader.ts";
@@ -25,6 +25,7 @@ export class ValidatedWriter {
   /** Whether a reader could take plain JSON for the date, bigint or bytes of another member of a union. */
   readonly #isAmbiguous: boolean;
   readonly #hasCollections: boolean;
+  readonly #canChangeInput: boolean;
   readonly #toPlain: PlainJson | undefined;
   readonly #toText: ShapedText | undefined;
   /** Only set if the validator has a marked part. */
@@ -40,6 +41,16 @@ export class ValidatedWriter {
     this.#reader = reader;
     this.#origin = origin;
     this.#isSame = shapes.some((shape) => "mark" in shape) ? sameInput(reader.shape) : undefined;
+    // Only arktype passes the application's own objects and arrays to a transform. The others pass copies of them.
+    const shared =
+      reader.validator["~standard"].vendor === "arktype"
+        ? /date|bytes|any|hidden|object|array/
+        : /date|bytes|any|hidden/;
+    this.#canChangeInput = shapes.some((shape) =>
+      shape.kind === "hidden"
+        ? shapesIn(shape).some(({ kind }) => /object|array/.test(kind))
+        : (shape as UnionShape).mark === "transform" && shapesIn(shape).some(({ kind }) => shared.test(kind)),
+    );
     this.#toValue = payloadValue(reader.shape);
     this.#isDerived = isDerived;
     this.#isAmbiguous = converts && hasChoice;
@@ -52,10 +63,13 @@ export class ValidatedWriter {
   /**
    * Returns the JSON of the validated value. Consumers validate it again, so a part that the validator transforms keeps
    * the form in which it was given. Throws unless a consumer gets the validated value back.
+   * @param remember Returns a function that gives a value back as it is now, because a transform can change its argument.
    */
-  write(input: unknown): string {
-    const result = validate(this.#reader.validator, input);
+  write(value: unknown, remember?: (value: unknown, shape: Shape) => () => unknown): string {
+    const recall = this.#canChangeInput && remember?.(value, this.#reader.shape);
+    const result = validate(this.#reader.validator, value);
     if (result.issues !== undefined) throw issuesError(result.issues);
+    const input = recall ? recall() : value;
     const quick = this.#isSame
       ? this.#isSame(input, result.value) && this.#quickText(input)
       : isCopy(input, result.value) && this.#quickText(result.value);
@@ -83,21 +97,23 @@ export class ValidatedWriter {
 
   /** Returns the JSON of a value, or the reasons why a consumer would not get the validated value from it. */
   #textOf(value: unknown, input: unknown, validated: unknown, pass: Pass): string | Misfit[] {
-    let text = this.#quickText(value);
-    let isSure = pass.doubts === 0 && pass.reversed.size === 0;
-    if (text === undefined) {
-      const { json, isPlain, misfits } = this.#convert(value, input);
-      if (misfits.length > 0) return misfits;
-      text = valueText(json);
-      isSure &&= isPlain;
-    }
-    text = inLayoutOf(this.#origin.dialect, text);
-    if (isSure) return text;
-    pass.wasRead = true;
     try {
+      let text = this.#quickText(value);
+      let isSure = pass.doubts === 0 && pass.reversed.size === 0;
+      if (text === undefined) {
+        const { json, isPlain, misfits } = this.#convert(value, input);
+        if (misfits.length > 0) return misfits;
+        text = valueText(json);
+        isSure &&= isPlain;
+      }
+      text = inLayoutOf(this.#origin.dialect, text);
+      if (isSure) return text;
+      pass.wasRead = true;
       const losses = this.#losses(text, validated, value, pass);
       return losses.length === 0 ? text : losses;
     } catch (error) {
+      // Another choice can leave out a circular part.
+      if (!pass.wasRead && pass.choices.length === 0) throw error;
       return [{ path: [], problem: `cannot be read back: ${error}` }];
     }
   }
