@@ -53,11 +53,10 @@ it("compares with the baseline's row and with its bytes", () => {
   expect(named(figures, "LZ4").find(({ section }) => section === "Now : baseline")?.value).toBe(0.25);
 });
 
-it("limits the 99th percentile of our pauses while receiving, and shows the longest", () => {
+it("shows the 99th percentile of our pauses and the longest, without a goal", () => {
   const pausesMs = [...Array<number>(98).fill(4), 21, 300];
   const figures = figuresOf([series("bytes", "now", [1], pausesMs), series("official", "peer", [1], pausesMs)]);
-  expect(figures.filter(isMissed).map(({ what, who, value }) => [what, who, value])).toEqual([
-    ["bytes", "receive, 99 %", 21],
-  ]);
+  expect(figures.filter(isMissed)).toEqual([]);
+  expect(figures).toContainEqual(expect.objectContaining({ what: "bytes", who: "receive, 99 %", value: 21 }));
   expect(figures.find(({ who }) => who === "receive, longest")?.value).toBe(300);
 });
