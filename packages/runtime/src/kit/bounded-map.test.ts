@@ -13,3 +13,13 @@ it("keeps the latest keys, also after deleting and clearing", () => {
   map.clear();
   expect(add("abcdefghijklmnopqrstuvwxyz")).toBe("xyz");
 });
+
+it("keeps a renewed key, and reports only the values that it drops itself", () => {
+  const dropped = [];
+  const map = new BoundedMap(2, (value) => dropped.push(value));
+  for (const [i, key] of [..."abacad"].entries()) map.renew(key, key + i);
+  expect([...map.values()]).toEqual(["a4", "d5"]);
+  map.delete("a");
+  map.clear();
+  expect(dropped).toEqual(["b1", "c3"]);
+});

@@ -1,23 +1,33 @@
 /** A map that drops its oldest entry when it is full. Setting a key again does not make it younger. */
 export class BoundedMap<V> extends Map<string, V> {
   readonly #sizeMax: number;
+  readonly #onDropped: ((value: V) => void) | undefined;
   /**
-   * Stands before the oldest key. A new iterator would have to pass all the dropped ones, until V8 rebuilds the table. An
+   * Stands before the oldest entry. A new iterator would have to pass all the dropped ones, until V8 rebuilds the table. An
    * iterator that does not move keeps each rebuilt table alive, so `delete` and `clear` discard it.
    */
-  #oldest: Iterator<string> | undefined;
+  #oldest: Iterator<[string, V]> | undefined;
 
-  constructor(sizeMax = 1000) {
+  constructor(sizeMax = 1000, onDropped?: (value: V) => void) {
     super();
     this.#sizeMax = sizeMax;
+    this.#onDropped = onDropped;
   }
 
   override set(key: string, value: V): this {
     super.set(key, value);
     if (this.size <= this.#sizeMax) return this;
-    this.#oldest ??= this.keys();
-    super.delete(this.#oldest.next().value);
+    this.#oldest ??= this.entries();
+    const [oldest, dropped] = this.#oldest.next().value;
+    super.delete(oldest);
+    this.#onDropped?.(dropped);
     return this;
+  }
+
+  /** Sets a key, and makes it the youngest. On a full map, this is too slow to call for each message. */
+  renew(key: string, value: V): void {
+    if (this.has(key)) this.delete(key);
+    this.set(key, value);
   }
 
   override delete(key: string): boolean {

@@ -1,4 +1,5 @@
 import { isSystemTopic, type TopicName } from "@pulsewire/protocol";
+import { BoundedMap } from "@pulsewire/runtime";
 import type { PartitionedTopics } from "../broker/resources/partitioned-topics.ts";
 import type { BrokerConsumer, Delivery } from "../broker/subscription/contracts.ts";
 import type { ClientObserver, OpenedConsumer } from "../broker/topic/client-observer.ts";
@@ -24,7 +25,6 @@ import {
 } from "./rules/rule.ts";
 import { MessageSampler, type SamplerContext } from "./seen/message-sampler.ts";
 import { clientText, digestOf } from "./seen/names.ts";
-import { RecentMap } from "./seen/recent-map.ts";
 import type { SeenConsumer, SeenProducer, SeenTopic } from "./seen/seen.ts";
 
 const RULES: readonly ((context: RuleContext) => Rule)[] = [
@@ -55,7 +55,7 @@ export class PitfallWatch implements ClientObserver, Disposable {
   readonly #rules: readonly Rule[];
   readonly #resizes: Disposable;
   readonly #found = new Map<string, Pitfall>();
-  readonly #topics = new RecentMap<SeenTopic>(REMEMBERED_MAX, forget);
+  readonly #topics = new BoundedMap<SeenTopic>(REMEMBERED_MAX, forget);
   readonly #producers = new WeakMap<AttachedProducer, { seen: SeenProducer; watches: readonly ProducerWatch[] }>();
   readonly #consumers = new WeakMap<BrokerConsumer, readonly ConsumerWatch[]>();
   #topicIds = 0;
@@ -163,7 +163,7 @@ export class PitfallWatch implements ClientObserver, Disposable {
   #topicOf({ partitionedTopicName: name }: TopicName): SeenTopic {
     const known = this.#topics.get(name);
     const topic = known ?? { id: this.#topicIds++, name, resizedMs: Number.NEGATIVE_INFINITY, isForgotten: false };
-    this.#topics.set(name, topic);
+    this.#topics.renew(name, topic);
     return topic;
   }
 }

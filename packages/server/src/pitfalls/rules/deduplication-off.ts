@@ -1,5 +1,5 @@
 import { crc32c, type Int64, javaStringHash } from "@pulsewire/protocol";
-import { RecentMap } from "../seen/recent-map.ts";
+import { BoundedMap } from "@pulsewire/runtime";
 import { isLetter, type SeenMessage, type SeenProducer } from "../seen/seen.ts";
 import { REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
 
@@ -22,7 +22,7 @@ interface Stored {
  * the id: a restarted producer that leaves the ids to its library counts from 0 again, which does no harm.
  */
 export function deduplicationOff({ report }: RuleContext): Rule {
-  const stored = new RecentMap<Stored>(REMEMBERED_MAX);
+  const stored = new BoundedMap<Stored>(REMEMBERED_MAX);
   const found = ({ topic, client }: SeenProducer, harm: string, remedy: string): void =>
     report({ code: "deduplication-off", topic: topic.name, client, harm, remedy });
 

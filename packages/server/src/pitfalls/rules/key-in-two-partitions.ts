@@ -1,6 +1,6 @@
+import { BoundedMap } from "@pulsewire/runtime";
 import type { AttachedProducer } from "../../broker/topic/publishing/producer.ts";
 import { digestOf, quoted } from "../seen/names.ts";
-import { RecentMap } from "../seen/recent-map.ts";
 import { isLetter, type SeenProducer } from "../seen/seen.ts";
 import { REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
 
@@ -19,8 +19,8 @@ interface WholeProducer {
 
 /** Finds producers that disagree about the partition of a key. One producer only spreads a key if its router says so. */
 export function keyInTwoPartitions({ clock, report }: RuleContext): Rule {
-  const senders = new RecentMap<{ producer: SeenProducer; whole: WholeProducer }>(REMEMBERED_MAX);
-  const wholes = new RecentMap<WholeProducer>(REMEMBERED_MAX);
+  const senders = new BoundedMap<{ producer: SeenProducer; whole: WholeProducer }>(REMEMBERED_MAX);
+  const wholes = new BoundedMap<WholeProducer>(REMEMBERED_MAX);
 
   /** A client opens each partition once, before it sends. A producer keeps its name when it reconnects. */
   function wholeOf({ topic, partition, name, origin }: SeenProducer, attached: AttachedProducer): WholeProducer {
@@ -30,8 +30,8 @@ export function keyInTwoPartitions({ clock, report }: RuleContext): Rule {
     const opening = last?.hasSent === false && !last.partitions.has(partition) ? last : undefined;
     const whole = wholes.get(byName) ?? opening ?? { partitions: new Set(), hasSent: false };
     whole.partitions.add(partition);
-    wholes.set(byName, whole);
-    if (!attached.userProvidedName) wholes.set(byOrigin, whole);
+    wholes.renew(byName, whole);
+    if (!attached.userProvidedName) wholes.renew(byOrigin, whole);
     return whole;
   }
 

@@ -1,8 +1,8 @@
+import { BoundedMap } from "@pulsewire/runtime";
 import { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
 import { comparePositions, type Position } from "../../managed-ledger/position.ts";
 import { identityOf, type Pitfall } from "../pitfall.ts";
 import { quoted } from "../seen/names.ts";
-import { RecentMap } from "../seen/recent-map.ts";
 import type { SeenClient, SeenConsumer } from "../seen/seen.ts";
 import { REMEMBERED_MAX, type Rule } from "./rule.ts";
 
@@ -19,14 +19,14 @@ interface Partition {
 
 /** Finds the first subscription of a topic if it starts behind messages that no consumer or reader has got. */
 export function missedBeforeSubscription(): Rule {
-  const partitions = new RecentMap<Partition>(REMEMBERED_MAX);
+  const partitions = new BoundedMap<Partition>(REMEMBERED_MAX);
   /** The findings, each with the last position that was skipped in a partition. */
-  const missed = new RecentMap<{ pitfall: Pitfall; skipped: Map<number, Position> }>(REMEMBERED_MAX);
+  const missed = new BoundedMap<{ pitfall: Pitfall; skipped: Map<number, Position> }>(REMEMBERED_MAX);
 
   function partitionOf({ topic, partition }: SeenClient): Partition {
     const key = `${topic.id} ${partition}`;
     const state = partitions.get(key) ?? { hadSubscription: false, firstUnread: undefined };
-    partitions.set(key, state);
+    partitions.renew(key, state);
     return state;
   }
 
@@ -63,7 +63,7 @@ export function missedBeforeSubscription(): Rule {
       if (isFirst && firstUnread !== undefined && start !== undefined && comparePositions(firstUnread, start) <= 0) {
         const finding = missed.get(key) ?? { pitfall: pitfallOf(seen), skipped: new Map() };
         finding.skipped.set(seen.partition, start);
-        missed.set(key, finding);
+        missed.renew(key, finding);
       }
       const skipped = missed.get(key)?.skipped.get(seen.partition);
       if (skipped === undefined) return undefined;
@@ -74,7 +74,7 @@ export function missedBeforeSubscription(): Rule {
         },
       };
     },
-    pending: () => missed.values().map(({ pitfall }) => pitfall),
+    pending: () => [...missed.values()].map(({ pitfall }) => pitfall),
   };
 }
 

@@ -1,9 +1,8 @@
-import type { UnsettledMessage } from "@pulsewire/runtime";
+import { BoundedMap, type UnsettledMessage } from "@pulsewire/runtime";
 import { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
 import { comparePositions, type Position } from "../../managed-ledger/position.ts";
 import type { Pitfall } from "../pitfall.ts";
 import { digestOf, quoted } from "../seen/names.ts";
-import { RecentMap } from "../seen/recent-map.ts";
 import type { SeenConsumer } from "../seen/seen.ts";
 import { type ListAbandoned, REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
 
@@ -26,7 +25,7 @@ interface Usage {
 
 /** Finds durable subscriptions that receive messages and acknowledge none, or forget some. */
 export function neverAcknowledged({ clock, loaded }: RuleContext): Rule {
-  const usages = new RecentMap<Usage>(REMEMBERED_MAX);
+  const usages = new BoundedMap<Usage>(REMEMBERED_MAX);
 
   function isInBacklog(message: UnsettledMessage): boolean {
     const topic = loaded(message.topic);
@@ -63,7 +62,7 @@ export function neverAcknowledged({ clock, loaded }: RuleContext): Rule {
       if (!consumer.isDurable || !topic.name.persistent) return undefined;
       const key = `${consumer.topic.id} ${digestOf(consumer.subscription)}`;
       const usage = usages.get(key) ?? unused();
-      usages.set(key, usage);
+      usages.renew(key, usage);
       usage.hasClosed = false;
       if (usage.hasAnswered) return undefined;
       const partition = topic.name.toString();
@@ -87,7 +86,7 @@ export function neverAcknowledged({ clock, loaded }: RuleContext): Rule {
         },
       };
     },
-    pending: (abandoned) => usages.values().flatMap((usage) => findingOf(usage, abandoned)),
+    pending: (abandoned) => [...usages.values()].flatMap((usage) => findingOf(usage, abandoned)),
   };
 }
 

@@ -1,5 +1,5 @@
+import { BoundedMap } from "@pulsewire/runtime";
 import type { Pitfall } from "../pitfall.ts";
-import { RecentMap } from "../seen/recent-map.ts";
 import type { SeenProducer } from "../seen/seen.ts";
 import { REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
 
@@ -29,7 +29,7 @@ interface Series {
 
 /** Finds clients that keep opening producers or connections for single messages. */
 export function producerPerMessage({ clock, report }: RuleContext): Rule {
-  const all = new RecentMap<Series>(REMEMBERED_MAX);
+  const all = new BoundedMap<Series>(REMEMBERED_MAX);
   let program = 0;
 
   function joined(key: string, producer: SeenProducer, address: string): Series {
@@ -40,7 +40,7 @@ export function producerPerMessage({ clock, report }: RuleContext): Rule {
       const counts = { opened: new Map(), producers: 0, messages: 0, turns: 0, hasClosed: false };
       series = { first: producer, startMs: nowMs, program, connection: address, ...counts };
     }
-    all.set(key, series);
+    all.renew(key, series);
     if (series.connection !== address) series.connection = undefined;
     const count = (series.opened.get(producer.partition) ?? 0) + 1;
     series.opened.set(producer.partition, count);
@@ -76,8 +76,7 @@ export function producerPerMessage({ clock, report }: RuleContext): Rule {
     },
     // Producers that overlap or are never closed can still turn out to be a pool.
     pending: () =>
-      all
-        .values()
+      [...all.values()]
         .filter(({ connection, messages }) => connection !== undefined && messages >= PRODUCERS_MIN)
         .map(pitfallOf),
   };
