@@ -83,6 +83,14 @@ export {
   type ServiceHost,
   type ServiceUrl,
 } from "./reach/service-url.ts";
-export type { ClientRuntime, Page, ServerRuntime, SpareBuffers, UnsettledMessage } from "./runtime.ts";
+export type {
+  AckObserver,
+  ClientRuntime,
+  MessagePlace,
+  Page,
+  ServerRuntime,
+  SpareBuffers,
+  UnsettledMessage,
+} from "./runtime.ts";
 export type { ScratchFile } from "./scratch-file.ts";
 export type { Traffic } from "./traffic.ts";

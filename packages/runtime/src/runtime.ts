@@ -35,6 +35,19 @@ export interface UnsettledMessage {
   readonly isForgotten?: boolean;
 }
 
+/** The position of a message in its partition. */
+export type MessagePlace = Pick<UnsettledMessage, "ledgerId" | "entryId" | "batchIndex">;
+
+/** Sees when the application takes and acknowledges the messages of one consumer. */
+export interface AckObserver {
+  onTaken(place: MessagePlace): void;
+  onAcknowledged(place: MessagePlace, cumulative: boolean): void;
+  /** Called before the consumer ends the receives that wait. */
+  onClosing(): void;
+  /** Returns the messages, with `isForgotten` where it is known. */
+  marked(messages: UnsettledMessage[]): UnsettledMessage[];
+}
+
 /** The platform functions that a client needs. */
 export interface ClientRuntime {
   /** Provides the time, timers and tickers. */
@@ -86,6 +99,11 @@ export interface ClientRuntime {
     | undefined;
   /** @internal Returns the observer of a new client. Only `explore` has this method. */
   observeCalls?(client: object): ClientObserver;
+  /**
+   * @internal Returns the observer of a new consumer. `isWaiting` returns whether the application waits for its next
+   * message. Only test clusters have this method.
+   */
+  observeAcks?(isWaiting: () => boolean): AckObserver;
   /** Returns whether a message begins a new batch although the open one has room. Only `explore` has this function. */
   readonly splitsBatch?: (topic: string, payload: Uint8Array) => boolean;
   /**

@@ -45,7 +45,7 @@ export function send<T>(
 ): Promise<MessageId> {
   const sender = core.sender ?? startSender(core);
   return (
-    core.context.observer?.step("send", value, sender.send.bind(sender, topic, value, options)) ??
+    core.context.testObserver.calls?.step("send", value, sender.send.bind(sender, topic, value, options)) ??
     sender.send(topic, value, options)
   );
 }

@@ -14,7 +14,6 @@ import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { BlockedKey } from "../observability/blocked-key.ts";
 import { type ConsumerStats, ConsumerStatsRecorder } from "../observability/consumer-stats.ts";
-import { observeConsumer } from "../observability/test-observer.ts";
 import { checkOptions, isStrayArgument, trueOrFalse } from "../options/check-options.ts";
 import type { ConsumerEngine, CreateEngine } from "./consumer-engine.ts";
 import { Draining } from "./draining.ts";
@@ -137,7 +136,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       },
     });
     this.handlers = this.#engine?.handlers;
-    this.#endObservation = observeConsumer(context.runtime, {
+    this.#endObservation = context.testObserver.consumer({
       subscription,
       isBusy: (withOperators) =>
         this.#busyLoops > 0 || context.turn.isOver || this.handlers?.isBusy(withOperators) === true,

@@ -1,4 +1,4 @@
-import type { ClientObserver, ClientRuntime, Logger, SpareBuffers } from "@pulsewire/runtime";
+import type { ClientRuntime, Logger, SpareBuffers } from "@pulsewire/runtime";
 import type { ConnectionChange } from "../connection/connection-change.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { CurrentService } from "../connection/current-service.ts";
@@ -7,6 +7,7 @@ import type { ServiceLookup } from "../lookup/service-lookup.ts";
 import type { FailureLog } from "../observability/failure-log.ts";
 import type { Stalls } from "../observability/stalls.ts";
 import type { Telemetry } from "../observability/telemetry.ts";
+import type { TestObserver } from "../observability/test-observer.ts";
 import type { Warnings } from "../options/warnings.ts";
 import type { FailurePace } from "./failure-pace.ts";
 import type { MemoryLimit } from "./memory-limit.ts";
@@ -45,8 +46,7 @@ export interface ClientContext {
   readonly maxPartitions: number;
   /** Optional telemetry. */
   readonly telemetry: Telemetry | undefined;
-  /** Set in a run of `explore`. */
-  readonly observer?: ClientObserver | undefined;
+  readonly testObserver: TestObserver;
   readonly stalls: Stalls;
   readonly failureLog: FailureLog;
   /** Limits how long the client waits for the application's code, such as a key reader. */

@@ -132,7 +132,7 @@ export class ClientCore {
     });
     let nextId = 0;
     this.context = {
-      observer: observeClient(runtime, owner),
+      testObserver: observeClient(runtime, owner),
       runtime,
       logger: o.logger,
       warnings: new Warnings(o.logger),
@@ -256,7 +256,7 @@ export class ClientCore {
   close(options?: CloseOptions, ...surplus: unknown[]): Promise<void>;
   close(options?: CloseOptions, ...surplus: unknown[]): Promise<unknown> {
     this.context.warnings.surplus("client.close", typeof options === "function" ? [options] : surplus);
-    return observed(this.context.observer, "close", () => this.#closeWith(options));
+    return observed(this.context.testObserver.calls, "close", () => this.#closeWith(options));
   }
 
   async #closeWith(options: CloseOptions | undefined): Promise<unknown> {
@@ -401,7 +401,7 @@ export class ClientCore {
 
   /** Gives an observer to an object for the application. The client's own producers, readers and transactions have none. */
   handOver<T extends Observed>(open: () => Promise<T>, consumerOf?: (made: T) => SubscriptionConsumer): Promise<T> {
-    const { observer } = this.context;
+    const observer = this.context.testObserver.calls;
     if (observer === undefined) return open();
     return observer.open(async () => {
       const made = await open();

@@ -4,6 +4,7 @@ import type { Message } from "../messages/message.ts";
 import type { ConsumerStatsRecorder } from "./consumer-stats.ts";
 import type { FailureLog, Subject } from "./failure-log.ts";
 import type { AttemptOutcome, ConsumerTelemetry, InTrace, MessagePlace } from "./telemetry.ts";
+import type { TestObserver } from "./test-observer.ts";
 
 /** A call of the application's code. */
 interface Call {
@@ -45,13 +46,13 @@ export class AttemptObserver {
   readonly #telemetry: ConsumerTelemetry | undefined;
 
   constructor(
-    { failureLog, observer }: { readonly failureLog: FailureLog; readonly observer?: ClientObserver | undefined },
+    { failureLog, testObserver }: { readonly failureLog: FailureLog; readonly testObserver: TestObserver },
     subscription: string,
     stats: ConsumerStatsRecorder,
     telemetry: ConsumerTelemetry | undefined,
   ) {
     this.#log = failureLog;
-    this.#ofClient = observer;
+    this.#ofClient = testObserver.calls;
     this.#subscription = subscription;
     this.#stats = stats;
     this.#telemetry = telemetry;

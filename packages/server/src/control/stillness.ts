@@ -8,6 +8,7 @@ import {
   type Traffic,
   type UnsettledMessage,
 } from "@pulsewire/runtime";
+import { AckHabit } from "./ack-habit.ts";
 
 /**
  * Number of turns of the event loop without any work after which a cluster is still. A client needs more than one turn
@@ -139,6 +140,7 @@ export class Stillness implements Disposable {
       network: this.#network(runtime.network),
       codec: this.#codec(runtime.codec),
       observeWork,
+      observeAcks: (isWaiting) => new AckHabit(isWaiting),
       observeDisk: (isBusy) => {
         this.#disks.add(isBusy);
         return () => this.#disks.delete(isBusy);

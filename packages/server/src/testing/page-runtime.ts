@@ -4,7 +4,15 @@ import { FollowingClock } from "./following-clock.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
 /** What a client shares with a test cluster besides the clock, so that `settle` sees it. */
-const SHARED = ["codec", "load", "observeWork", "observeUnsettled", "observeClient", "observeCalls"] as const;
+const SHARED = [
+  "codec",
+  "load",
+  "observeWork",
+  "observeUnsettled",
+  "observeAcks",
+  "observeClient",
+  "observeCalls",
+] as const;
 
 /** The open clusters that `pulsarHandlers` serves, the latest one last. */
 let served: readonly TestCluster[] = [];

@@ -1,3 +1,4 @@
+import type { AckObserver } from "@pulsewire/runtime";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import { checkTransaction } from "../../coordinators/transaction-checks.ts";
@@ -12,7 +13,6 @@ import { isShared } from "../options/subscription-type.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
 import type { MessageStates } from "./message-states.ts";
-import type { UnsettledReport } from "./unsettled-report.ts";
 
 /** A message to acknowledge, or its id. */
 export type Target = Message<unknown> | MessageId;
@@ -23,7 +23,7 @@ export interface ConsumerAcknowledgerParts {
   readonly options: ResolvedConsumerOptions;
   readonly hooks: ConsumerHooks;
   readonly pace: FailurePace;
-  readonly report: UnsettledReport | undefined;
+  readonly observer: AckObserver | undefined;
   /**
    * Returns the states of a message's partition. Throws a `PulsarError` if the message belongs to another consumer.
    * `call` is the name of the called method, for the error.
@@ -95,7 +95,7 @@ export class ConsumerAcknowledger {
       const states = this.#parts.statesOf(target, call);
       // `statesOf` accepts only ids and messages of this consumer.
       const place = target as MessageId | ReceivedMessage;
-      this.#parts.report?.onAcknowledged(place, cumulative);
+      this.#parts.observer?.onAcknowledged(place, cumulative);
       if (states.acknowledgesLater(place, transaction)) return Promise.resolve();
       if (transaction !== undefined) return states.acknowledgeIn(transaction, place, cumulative);
       const done = cumulative ? states.acknowledgeCumulative(place) : states.acknowledge(place);

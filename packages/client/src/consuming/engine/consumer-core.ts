@@ -1,4 +1,4 @@
-import type { UnsettledMessage } from "@pulsewire/runtime";
+import type { AckObserver, UnsettledMessage } from "@pulsewire/runtime";
 import type { BlockedKey } from "../../observability/blocked-key.ts";
 import type { MessageSink } from "../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
@@ -7,7 +7,6 @@ import { ConsumerAcknowledger, type Target } from "./consumer-acknowledger.ts";
 import { Handlers, type HandlersParts } from "./handlers.ts";
 import type { MessageParts } from "./loans.ts";
 import { MessageStates, statesIn } from "./message-states.ts";
-import { UnsettledReport } from "./unsettled-report.ts";
 
 export interface ConsumerCoreParts extends HandlersParts, Omit<MessageParts, "engine"> {
   readonly partitions: Iterable<PartitionConsumer>;
@@ -20,7 +19,7 @@ export class ConsumerCore {
   readonly handlers: Handlers;
   readonly acknowledger: ConsumerAcknowledger;
   readonly #parts: ConsumerCoreParts;
-  readonly #report: UnsettledReport | undefined;
+  readonly #observer: AckObserver | undefined;
 
   constructor(parts: ConsumerCoreParts) {
     const { context, options, hooks, inbox, ownerOf } = parts;
@@ -28,15 +27,15 @@ export class ConsumerCore {
     this.handlers = new Handlers(parts);
     const statesOf = (target: Target, call: string): MessageStates => statesIn(ownerOf(target, call));
     const isWaiting = (): boolean => (this.handlers.isReceiving ? inbox.waiting > 0 : this.handlers.running === 0);
-    const report = context.runtime.observeUnsettled && new UnsettledReport(isWaiting);
-    this.#report = report;
-    inbox.report = report;
-    this.acknowledger = new ConsumerAcknowledger({ options, hooks, report, pace: context.pace, statesOf });
+    const observer = context.testObserver.acks(isWaiting);
+    this.#observer = observer;
+    inbox.observer = observer;
+    this.acknowledger = new ConsumerAcknowledger({ options, hooks, observer, pace: context.pace, statesOf });
   }
 
   listUnsettled(): UnsettledMessage[] {
     const messages = this.#states().flatMap((states) => states.listUnsettled());
-    return this.#report?.marked(messages) ?? messages;
+    return this.#observer?.marked(messages) ?? messages;
   }
 
   /** The number of messages that the application has received but not settled. */
@@ -69,7 +68,7 @@ export class ConsumerCore {
 
   /** Called before the consumer ends the receives that wait. */
   onClosing(): void {
-    this.#report?.onClosing();
+    this.#observer?.onClosing();
   }
 
   #states(): MessageStates[] {

@@ -1,3 +1,4 @@
+import type { AckObserver } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import type { PulsarError } from "../../errors/errors.ts";
 import { compareEntries } from "../partition/entries/places.ts";
@@ -24,7 +25,7 @@ export class Inbox {
   /** Set while a message listener or a handler receives all messages. */
   workers: InboxWorkers | undefined;
   /** Set in a test cluster. */
-  report: { onTaken(message: ReceivedMessage): void } | undefined;
+  observer: AckObserver | undefined;
   readonly #hooks: ConsumerHooks;
   readonly #removeGauge: (() => void) | undefined;
   /** Messages that the application has returned. Created when the first message is returned. */
@@ -71,7 +72,7 @@ export class Inbox {
   /** Returns a message as the application receives it. */
   consumed(message: ReceivedMessage): ReceivedMessage {
     message.exposeData();
-    this.report?.onTaken(message);
+    this.observer?.onTaken(message);
     return this.#returned?.delete(message) === true ? message : this.#hooks.consumed(message);
   }
 

@@ -1,6 +1,7 @@
-import type { ClientRuntime, Clock, SpareBuffers, TimeLimit } from "@pulsewire/runtime";
+import type { Clock, SpareBuffers, TimeLimit } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
+import type { TestObserver } from "../../observability/test-observer.ts";
 import type { Transaction } from "../../transactions/transaction.ts";
 import type { ResolvedProducerOptions } from "../options/producer-options.ts";
 import type { BatchTimer } from "./batch-timer.ts";
@@ -17,7 +18,7 @@ import type { SequenceIds } from "./sequence-ids.ts";
 export interface BatcherParts {
   readonly clock: Clock;
   readonly limit: TimeLimit;
-  readonly runtime: Pick<ClientRuntime, "splitsBatch">;
+  readonly testObserver: TestObserver;
   readonly options: ResolvedProducerOptions;
   readonly topic: string;
   readonly partition: number;
@@ -73,7 +74,7 @@ export class Batcher {
    */
   add(message: ProducerMessage, payload: Uint8Array, isKept: boolean, waitedMs: number): Promise<MessageId> {
     this.#waitedMs = waitedMs;
-    const { options, wire, sequenceIds, timer, runtime, topic, payloads } = this.#parts;
+    const { options, wire, sequenceIds, timer, testObserver, topic, payloads } = this.#parts;
     if (!options.batchingEnabled || !batchable(message)) {
       this.flush();
       return this.#sendAlone(message, payload, isKept);
@@ -83,7 +84,7 @@ export class Batcher {
     const { transaction } = message;
     const schema = ownSchema(message) ?? (message as VersionedMessage).schemaVersion;
     const apart = transaction !== this.#transaction || schema !== this.#schema;
-    if (batches.count > 0 && (apart || runtime.splitsBatch?.(topic, payload))) this.flush();
+    if (batches.count > 0 && (apart || testObserver.splitsBatch(topic, payload))) this.flush();
     this.#transaction = transaction;
     this.#schema = schema;
     const batchingMaxBytes = Math.min(options.batchingMaxBytes, wire.maxMessageSize);

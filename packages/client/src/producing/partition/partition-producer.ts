@@ -163,7 +163,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     const batcher = new Batcher({
       clock,
       limit,
-      runtime: context.runtime,
+      testObserver: context.testObserver,
       options,
       topic,
       partition,

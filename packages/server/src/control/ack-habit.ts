@@ -1,30 +1,28 @@
-import type { UnsettledMessage } from "@pulsewire/runtime";
-import { type AckPlace, compareEntries } from "../partition/entries/places.ts";
+import type { AckObserver, MessagePlace, UnsettledMessage } from "@pulsewire/runtime";
 
 /**
- * Tells a test cluster which unsettled messages the application has forgotten. That is known only if the application
+ * Finds out which unsettled messages the application has forgotten. That is known only if the application
  * acknowledges messages as it gets them. An application that has collected messages before may be doing so again.
  */
-export class UnsettledReport {
+export class AckHabit implements AckObserver {
   /** Returns whether the application waits for its next message. */
   #isWaiting: () => boolean;
-  #latest: AckPlace | undefined;
+  #latest: MessagePlace | undefined;
   #habit: "unknown" | "prompt" | "collects" = "unknown";
 
   constructor(isWaiting: () => boolean) {
     this.#isWaiting = isWaiting;
   }
 
-  onTaken({ ledgerId, entryId, batchIndex, batchSize }: AckPlace): void {
-    this.#latest = { ledgerId, entryId, batchIndex, batchSize };
+  onTaken({ ledgerId, entryId, batchIndex }: MessagePlace): void {
+    this.#latest = { ledgerId, entryId, batchIndex };
   }
 
-  onAcknowledged(place: AckPlace, cumulative: boolean): void {
+  onAcknowledged(place: MessagePlace, cumulative: boolean): void {
     const isPrompt = this.#habit !== "collects" && !cumulative && this.#isLatest(place) && !this.#isWaiting();
     this.#habit = isPrompt ? "prompt" : "collects";
   }
 
-  /** Called before the consumer ends the receives that wait. */
   onClosing(): void {
     if (this.#isWaiting()) this.#isWaiting = () => true;
   }
@@ -35,8 +33,8 @@ export class UnsettledReport {
     return messages.map((message) => ({ ...message, isForgotten: !message.timesOut }));
   }
 
-  #isLatest(place: AckPlace): boolean {
+  #isLatest({ ledgerId, entryId, batchIndex }: MessagePlace): boolean {
     const latest = this.#latest;
-    return latest !== undefined && compareEntries(place, latest) === 0 && place.batchIndex === latest.batchIndex;
+    return latest?.ledgerId === ledgerId && latest.entryId === entryId && latest.batchIndex === batchIndex;
   }
 }
