@@ -279,3 +279,17 @@ it.each([
   const schema = jsonSchema(validator);
   expect(schema.decode(schema.encode({ a }))).toEqual({ a: expected });
 });
+
+it.each([
+  ["z.any", z.object, z.any().transform(inCents)],
+  ["z.custom", z.object, z.custom(Boolean).transform(inCents)],
+  ["z.unknown with a fallback", z.object, z.unknown().transform(inCents).catch(0)],
+  ["zod 3's any", z3.object, z3.any().transform(inCents)],
+  ["valibot's unknown", v.object, v.pipe(v.unknown(), v.transform(inCents))],
+  ["arktype's unknown", type, type("unknown").pipe(inCents)],
+])("applies a transform of %s once although it changes its argument", (_, object, a) => {
+  const field = jsonSchema(object({ a }));
+  expect(field.decode(field.encode({ a: { n: 1 } }))).toEqual({ a: { n: 100 } });
+  const whole = jsonSchema(a);
+  expect(whole.decode(whole.encode({ n: 1 }))).toEqual({ n: 100 });
+});

@@ -48,7 +48,7 @@ export class ValidatedWriter {
         : /date|bytes|any|hidden/;
     this.#canChangeInput = shapes.some((shape) =>
       shape.kind === "hidden"
-        ? shapesIn(shape).some(({ kind }) => /object|array/.test(kind))
+        ? shape.transforms || shapesIn(shape).some(({ kind }) => /object|array/.test(kind))
         : (shape as UnionShape).mark === "transform" && shapesIn(shape).some(({ kind }) => shared.test(kind)),
     );
     this.#toValue = payloadValue(reader.shape);

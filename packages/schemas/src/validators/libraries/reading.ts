@@ -12,6 +12,7 @@ export interface Reading {
 
 export const ANY: Shape = { kind: "any" };
 export const HIDDEN: Shape = { kind: "hidden" };
+const TRANSFORMED: Shape = { kind: "hidden", transforms: true };
 export const NULL: Shape = { kind: "null" };
 export const UNDEFINED: Shape = { kind: "undefined" };
 
@@ -121,7 +122,13 @@ export function checked(shape: Shape): Shape {
 
 /** Marks a shape without copying it, because a definition names each record once. A hidden shape stays hidden. */
 export function marked(shape: Shape, mark: UnionShape["mark"] = "transform", before?: StandardValidator): Shape {
-  return shape === HIDDEN || shape === ANY ? shape : { kind: "union", members: [shape], mark, before };
+  if (isOpaque(shape)) return mark === "transform" ? TRANSFORMED : shape;
+  return shape === ANY ? shape : { kind: "union", members: [shape], mark, before };
+}
+
+/** Returns whether a shape shows nothing of the values that it takes. */
+export function isOpaque(shape: Shape): boolean {
+  return shape === HIDDEN || shape === TRANSFORMED;
 }
 
 export function object(fields: readonly ShapeField[] | undefined, items: Shape | undefined): Shape {
