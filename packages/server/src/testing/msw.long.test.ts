@@ -126,6 +126,17 @@ it("a client with the page runtime outlives a cluster whose clock has stopped", 
   }
 });
 
+it("lets explore split the batches of a client with pageRuntime", async () => {
+  const test = async (t) => {
+    using _ = listen(t, URL_OF_THE_APP);
+    await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, runtime: pageRuntime(t) });
+    const producer = await client.createProducer({ topic: "orders" });
+    const [first, second] = await Promise.all([producer.send("a"), producer.send("b")]);
+    expect(second.entryId).toBe(first.entryId);
+  };
+  await expect(explore(test, { timeoutMs: 30_000 })).rejects.toThrow("began a new batch");
+});
+
 it("serves the URLs of a cluster with several brokers", async () => {
   await using t = await startTestCluster({ network: "memory", brokers: 2 });
   const server = setupServer(...pulsarHandlers(t));

@@ -3,7 +3,7 @@ import { createWebRuntime } from "@pulsewire/runtime/web";
 import { FollowingClock } from "./following-clock.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
-/** What a client shares with a test cluster besides the clock, so that `settle` sees it. */
+/** What a client shares with a test cluster besides the clock, so that `settle` and `explore` see it. */
 const SHARED = [
   "codec",
   "load",
@@ -12,6 +12,7 @@ const SHARED = [
   "observeAcks",
   "observeClient",
   "observeCalls",
+  "splitsBatch",
 ] as const;
 
 /** The open clusters that `pulsarHandlers` serves, the latest one last. */
