@@ -86,7 +86,7 @@ export {
 export type {
   AckObserver,
   ClientRuntime,
-  MessagePlace,
+  ObservedPlace,
   Page,
   ServerRuntime,
   SpareBuffers,

@@ -36,16 +36,16 @@ export interface UnsettledMessage {
 }
 
 /** The position of a message in its partition. */
-export type MessagePlace = Pick<UnsettledMessage, "ledgerId" | "entryId" | "batchIndex">;
+export type ObservedPlace = Pick<UnsettledMessage, "ledgerId" | "entryId" | "batchIndex">;
 
 /** Sees when the application takes and acknowledges the messages of one consumer. */
 export interface AckObserver {
-  onTaken(place: MessagePlace): void;
-  onAcknowledged(place: MessagePlace, cumulative: boolean): void;
+  onTaken(place: ObservedPlace): void;
+  onAcknowledged(place: ObservedPlace, cumulative: boolean): void;
   /** Called before the consumer ends the receives that wait. */
   onClosing(): void;
   /** Returns the messages, with `isForgotten` where it is known. */
-  marked(messages: UnsettledMessage[]): UnsettledMessage[];
+  markForgotten(messages: UnsettledMessage[]): UnsettledMessage[];
 }
 
 /** The platform functions that a client needs. */

@@ -136,7 +136,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       },
     });
     this.handlers = this.#engine?.handlers;
-    this.#endObservation = context.testObserver.consumer({
+    this.#endObservation = context.testObserver.observeConsumer({
       subscription,
       isBusy: (withOperators) =>
         this.#busyLoops > 0 || context.turn.isOver || this.handlers?.isBusy(withOperators) === true,

@@ -1,5 +1,5 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
-import { type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
+import { BoundedMap, type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import { PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import type { Waits } from "../kit/waits.ts";
 import { type CryptoKeyReader, checkKeyInfo, type EncryptionKeyInfo } from "./crypto-key-reader.ts";
@@ -34,7 +34,7 @@ export class EntryDecryptor {
   readonly #options: EntryDecryptorOptions;
   readonly #store: KeyStoreFailures;
   /** Data keys by their encrypted form, from the least to the most recently used. */
-  readonly #dataKeys = new Map<string, DataKey>();
+  readonly #dataKeys = new BoundedMap<DataKey>(DATA_KEYS_MAX);
   /** What the key reader's errors have said about its store. */
   readonly #failures = new WeakMap<object, KeyStoreFailure>();
   /** The errors whose words have suggested an outage. */
@@ -66,7 +66,7 @@ export class EntryDecryptor {
       const name = keyOf(value);
       const known = this.#dataKeys.get(name);
       if (known === undefined) continue;
-      this.#remember(name, known);
+      this.#dataKeys.renew(name, known);
       return known;
     }
     return this.#fetch(metadata);
@@ -138,7 +138,7 @@ export class EntryDecryptor {
         this.#served = metadata;
         this.#missing.delete(namesOf(metadata));
         const dataKey = encryption.dataKey(await encryption.unwrap(info.key, value, info.passphrase));
-        this.#remember(keyOf(value), dataKey);
+        this.#dataKeys.renew(keyOf(value), dataKey);
         return dataKey;
       } catch (error) {
         failures.push(error);
@@ -164,14 +164,6 @@ export class EntryDecryptor {
       timeoutMs,
       () => new TimeoutError(`the cryptoKeyReader returned no key within ${timeoutMs} ms`),
     );
-  }
-
-  #remember(name: string, key: DataKey): void {
-    this.#dataKeys.delete(name);
-    this.#dataKeys.set(name, key);
-    if (this.#dataKeys.size <= DATA_KEYS_MAX) return;
-    const [oldest] = this.#dataKeys.keys();
-    if (oldest !== undefined) this.#dataKeys.delete(oldest);
   }
 }
 

@@ -14,9 +14,9 @@ export interface TestObserver {
   /** Sees the application's calls. Only set in a run of `explore`. */
   readonly calls: ClientObserver | undefined;
   /** Shows a consumer or reader until the result is called. */
-  consumer(consumer: ObservedConsumer): () => void;
+  observeConsumer(consumer: ObservedConsumer): () => void;
   /** Returns the observer of a consumer's acknowledgements, if the client has the runtime of a test cluster. */
-  acks(isWaiting: () => boolean): AckObserver | undefined;
+  observeAcks(isWaiting: () => boolean): AckObserver | undefined;
   /** Returns whether a message begins a new batch although the open one has room. */
   splitsBatch(topic: string, payload: Uint8Array): boolean | undefined;
 }
@@ -30,7 +30,7 @@ export function observeClient(runtime: ClientRuntime, client: ObservedClient): T
   runtime.observeClient?.(client);
   return {
     calls,
-    consumer({ subscription, isBusy, listUnsettled }) {
+    observeConsumer({ subscription, isBusy, listUnsettled }) {
       const listed = { handlers: { isBusy }, listUnsettled };
       const ends = [runtime.observeWork?.(isBusy), runtime.observeUnsettled?.(listUnsettled, subscription)];
       runtime.consumers?.add(listed);
@@ -39,7 +39,7 @@ export function observeClient(runtime: ClientRuntime, client: ObservedClient): T
         runtime.consumers?.delete(listed);
       };
     },
-    acks: (isWaiting) => runtime.observeAcks?.(isWaiting),
+    observeAcks: (isWaiting) => runtime.observeAcks?.(isWaiting),
     splitsBatch: (topic, payload) => runtime.splitsBatch?.(topic, payload),
   };
 }

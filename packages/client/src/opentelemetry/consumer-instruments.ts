@@ -45,7 +45,9 @@ export class ConsumerInstruments implements ConsumerTelemetry {
   readonly #conventional: Attributes;
   readonly #metrics: AttemptMetrics;
   /** The attempts without an outcome. */
-  readonly #open = new Map<string, TracedAttempt>();
+  readonly #open = new BoundedMap<TracedAttempt>(OPEN_MAX, (attempt, key) =>
+    this.#settle(attempt, key, "never acknowledged"),
+  );
   /** A call can outlast its attempt, and must not change the next one. */
   readonly #called = new WeakMap<Message<unknown>, TracedAttempt>();
   /** The latest spans of failed messages. They continue the trace of a message that came without one. */
@@ -80,7 +82,6 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     this.#instruments?.consumed.add(1, this.#conventional);
     this.#end(key, "delivered again");
     this.#open.set(key, this.#start(message, key));
-    if (this.#open.size > OPEN_MAX) this.#end(this.#open.keys().next().value as string, "never acknowledged");
   }
 
   processing<R>(message: Message<unknown>, run: () => R): R {
@@ -211,6 +212,10 @@ export class ConsumerInstruments implements ConsumerTelemetry {
     const attempt = this.#open.get(key);
     if (attempt === undefined) return;
     this.#open.delete(key);
+    this.#settle(attempt, key, ending);
+  }
+
+  #settle(attempt: TracedAttempt, key: string, ending: Ending): void {
     attempt.settle(ending);
     this.#failed.delete(key);
     if (ending === "acknowledged" || attempt.span === undefined) return;

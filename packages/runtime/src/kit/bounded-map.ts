@@ -1,14 +1,14 @@
 /** A map that drops its oldest entry when it is full. Setting a key again does not make it younger. */
 export class BoundedMap<V> extends Map<string, V> {
   readonly #sizeMax: number;
-  readonly #onDropped: ((value: V) => void) | undefined;
+  readonly #onDropped: ((value: V, key: string) => void) | undefined;
   /**
    * Stands before the oldest entry. A new iterator would have to pass all the dropped ones, until V8 rebuilds the table. An
    * iterator that does not move keeps each rebuilt table alive, so `delete` and `clear` discard it.
    */
   #oldest: Iterator<[string, V]> | undefined;
 
-  constructor(sizeMax = 1000, onDropped?: (value: V) => void) {
+  constructor(sizeMax = 1000, onDropped?: (value: V, key: string) => void) {
     super();
     this.#sizeMax = sizeMax;
     this.#onDropped = onDropped;
@@ -20,11 +20,11 @@ export class BoundedMap<V> extends Map<string, V> {
     this.#oldest ??= this.entries();
     const [oldest, dropped] = this.#oldest.next().value;
     super.delete(oldest);
-    this.#onDropped?.(dropped);
+    this.#onDropped?.(dropped, oldest);
     return this;
   }
 
-  /** Sets a key, and makes it the youngest. On a full map, this is too slow to call for each message. */
+  /** Sets a key, and makes it the youngest. This is slow if the map is large and full. */
   renew(key: string, value: V): void {
     if (this.has(key)) this.delete(key);
     this.set(key, value);

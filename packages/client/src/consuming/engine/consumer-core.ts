@@ -27,7 +27,7 @@ export class ConsumerCore {
     this.handlers = new Handlers(parts);
     const statesOf = (target: Target, call: string): MessageStates => statesIn(ownerOf(target, call));
     const isWaiting = (): boolean => (this.handlers.isReceiving ? inbox.waiting > 0 : this.handlers.running === 0);
-    const observer = context.testObserver.acks(isWaiting);
+    const observer = context.testObserver.observeAcks(isWaiting);
     this.#observer = observer;
     inbox.observer = observer;
     this.acknowledger = new ConsumerAcknowledger({ options, hooks, observer, pace: context.pace, statesOf });
@@ -35,7 +35,7 @@ export class ConsumerCore {
 
   listUnsettled(): UnsettledMessage[] {
     const messages = this.#states().flatMap((states) => states.listUnsettled());
-    return this.#observer?.marked(messages) ?? messages;
+    return this.#observer?.markForgotten(messages) ?? messages;
   }
 
   /** The number of messages that the application has received but not settled. */

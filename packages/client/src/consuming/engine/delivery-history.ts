@@ -49,7 +49,7 @@ export class DeliveryHistory {
     const { ledgerId, entryId } = place;
     this.#failed.set(placeKey(place), { ledgerId, entryId, failures, failure, redeliveries });
     if (this.#failed.size <= FAILED_MAX) return;
-    // Remove many at once, because finding the oldest entry of a map is slow after many removals.
+    // Remove many at once. A `BoundedMap` of this size is slow if `take` deletes a key between any two of its drops.
     for (const key of this.#failed.keys()) if (this.#failed.size > 0.9 * FAILED_MAX) this.#failed.delete(key);
   }
 
