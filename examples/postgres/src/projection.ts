@@ -15,7 +15,7 @@ const reader = await client.createReader({
   startMessageId: MessageId.earliest, // Applies if nothing is stored.
   onGap(gap) {
     console.error(gap.message);
-    if (gap.isCertain) process.exit(1); // The totals would be wrong from here on.
+    if (!process.argv.includes("--accept-gaps")) process.exit(1); // The totals could be wrong from here on.
   },
 });
 

@@ -9,6 +9,9 @@ const client = new PulsarClient({ serviceUrl: process.env.PULSAR_URL ?? "pulsar:
 // A standby waits here until the active relay has gone.
 const producer = await client.createProducer({ topic: orders, producerName: "outbox", accessMode: "WaitForExclusive" });
 
+const behind = await db.query("SELECT FROM outbox_counter WHERE id < $1", [producer.lastSequenceId]);
+if (behind.rowCount) throw new Error(`Raise the outbox's ids above ${producer.lastSequenceId}, which was already sent`);
+
 for (;;) {
   const { rows } = await db.query<{ id: string; event: Order }>("SELECT id, event FROM outbox ORDER BY id LIMIT 100");
   // Await each send. If a later event passed a failed one, the broker would drop the retry.

@@ -2,6 +2,6 @@ import { defineTopic, jsonSchema } from "@pulsewire/client";
 import { z } from "zod";
 
 export const Order = z.object({ customer: z.string(), amount: z.number() });
-export type Order = z.infer<typeof Order>;
+export type Order = z.input<typeof Order>;
 
 export const orders = defineTopic("orders", { schema: jsonSchema(Order), key: (order) => order.customer });

@@ -1,10 +1,11 @@
 // `npm test` runs this file under pg_virtualenv, which starts an empty PostgreSQL and names it in PGHOST and PGPORT.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { after, before, type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
+import { promisify } from "node:util";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { Client } from "pg";
 import { addToOutbox } from "../src/outbox.ts";
@@ -30,19 +31,27 @@ async function prepare(context: TestContext) {
   });
   await t.admin.topics.createPartitioned("orders", 3);
 
+  const env = { ...process.env, PULSAR_URL: t.serviceUrl };
+
   /** Starts a program, and returns a function that kills it. */
-  function start(program: string) {
-    const env = { ...process.env, PULSAR_URL: t.serviceUrl };
-    const child = spawn(process.execPath, ["--import", "tsx", `src/${program}.ts`], { env, stdio: "inherit" });
+  function start(program: string, ...flags: string[]) {
+    const child = spawn(process.execPath, ["--import", "tsx", `src/${program}.ts`, ...flags], {
+      env,
+      stdio: "inherit",
+    });
     context.after(() => child.kill("SIGKILL"));
     return () => Promise.all([once(child, "exit"), child.kill("SIGKILL")]);
   }
+
+  /** Runs a program until it exits. */
+  const run = (program: string) =>
+    promisify(execFile)(process.execPath, ["--import", "tsx", `src/${program}.ts`], { env, signal: context.signal });
 
   async function until(condition: string) {
     while (!(await db.query(`SELECT ${condition} AS met`)).rows[0].met)
       await setTimeout(20, undefined, { signal: context.signal });
   }
-  return { t, start, until };
+  return { t, start, run, until };
 }
 
 test(
@@ -100,3 +109,38 @@ test("a projection counts each event once after it is killed within a transactio
   }));
   assert.deepEqual(rows, expected);
 });
+
+test("the relay keeps an event whose id was sent before a restore", LIMIT, async (context) => {
+  const { t, run } = await prepare(context);
+  const earlier = await t.client.createProducer({ topic: orders, producerName: "outbox" });
+  await earlier.send({ customer: "before", amount: 1 }, { sequenceId: 5000 });
+  await earlier.close();
+  await addToOutbox(db, { customer: "after", amount: 2 });
+
+  await assert.rejects(run("relay"), /ids above 5000/);
+  assert.equal((await db.query("SELECT FROM outbox")).rowCount, 1);
+});
+
+test(
+  "a projection stops if events were deleted while it was away, until the gap is accepted",
+  LIMIT,
+  async (context) => {
+    const { t, start, run, until } = await prepare(context);
+    const send = (amount: number) => t.client.send(orders, { customer: "c-0", amount });
+    await db.query("DELETE FROM totals; UPDATE totals_position SET position = ''");
+    const kill = start("projection");
+    await send(1);
+    await until("EXISTS (SELECT FROM totals)");
+    await kill();
+
+    await send(10);
+    await t.admin.topics.unload("orders");
+    await t.admin.topics.truncate("orders");
+    await send(100);
+    await assert.rejects(run("projection"), { code: 1, stderr: /false alarm/ });
+    assert.deepEqual((await db.query("SELECT amount::int FROM totals")).rows, [{ amount: 1 }]);
+
+    start("projection", "--accept-gaps");
+    await until("(SELECT sum(amount) FROM totals) = 101");
+  },
+);
