@@ -141,7 +141,9 @@ it("names the redelivery delay before it suggests a restart", async () => {
   consumer.negativeAcknowledge(await consumer.receive());
   expect(await explain()).toMatchObject({
     reason: "Unacknowledged",
-    remedy: expect.stringMatching(/^The statistics cannot tell .* negativeAckRedeliveryDelayMs.* restart it/),
+    remedy: expect.stringMatching(
+      /^The statistics cannot tell .* negativeAckRedeliveryDelayMs.* outage.* do not restart it/,
+    ),
   });
 });
 
@@ -149,7 +151,10 @@ it("does not report a problem if all messages are acknowledged or being delivere
   const consumer = await join();
   await publish(1);
   const message = await consumer.receive();
-  expect(await explain()).toMatchObject({ reason: "Unacknowledged", remedy: expect.stringContaining("restart it") });
+  expect(await explain()).toMatchObject({
+    reason: "Unacknowledged",
+    remedy: expect.stringContaining("do not restart it"),
+  });
   await consumer.acknowledge(message);
   await expect.poll(async () => (await explain()).reason).toBe("CaughtUp");
 });

@@ -23,7 +23,8 @@ function mostUnacknowledged(consumers: readonly ConsumerStatistics[]): ConsumerS
 /** A negative acknowledgement reaches the broker only when its delay has passed. */
 export const MAY_AWAIT_RETRY: string =
   "The statistics cannot tell a message in progress from a failed one that waits for its next attempt. " +
-  "That comes after the consumer's negativeAckRedeliveryDelayMs, by default one minute.";
+  "That comes after the consumer's negativeAckRedeliveryDelayMs, by default one minute, or after an outage. " +
+  "Read the consumer's log, and do not restart it while it only waits.";
 
 /** Describes when a consumer last acknowledged a message. */
 function lastAcknowledgement({ lastAckedTimestamp = 0 }: ConsumerStatistics, nowMs: number): string {
@@ -96,7 +97,7 @@ function tooManyUnacknowledged(
     summary:
       `Delivery is paused because too many messages are unacknowledged. ` +
       `The consumer ${name} holds ${count(most.unackedMessages, "message")} ${lastAcknowledgement(most, nowMs)}.${others}${which}`,
-    remedy: `Find out why ${name} does not acknowledge its messages. ${MAY_AWAIT_RETRY} If ${name} hangs, restart it: its messages go to other consumers.`,
+    remedy: `Find out why ${name} does not acknowledge its messages. ${MAY_AWAIT_RETRY}`,
     client: clientOf(most),
     evidence: {
       blockedSubscriptionOnUnackedMsgs: stats.blockedSubscriptionOnUnackedMsgs === true,
@@ -163,7 +164,7 @@ export const unacknowledged: Rule = (look) => {
   return {
     reason: "Unacknowledged",
     summary: `All messages${(stats.msgDelayed ?? 0) > 0 ? " that are due" : ""} are delivered. The consumer ${name} holds ${held} ${lastAcknowledgement(most, nowMs)}.`,
-    remedy: `${MAY_AWAIT_RETRY} If ${name} holds its messages for longer and hangs, restart it: they are delivered again. An ack timeout does this automatically.`,
+    remedy: `${MAY_AWAIT_RETRY} An ack timeout takes messages back from a handler that hangs.`,
     client: clientOf(most),
     evidence: {
       unackedMessages,

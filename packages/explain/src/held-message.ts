@@ -35,13 +35,12 @@ export const heldMessage: Rule = (evidence) => {
   if (!(heldMs >= HELD_MS)) return undefined;
   const [holder, ...others] = holdersOf(evidence);
   const known = others.length === 0 && holder !== undefined ? clientOf(holder) : undefined;
-  const who = known === undefined ? "the consumer that holds it" : known.name;
   return {
     reason: "Unacknowledged",
     summary:
       `The message after ${cursor.markDeletePosition} has been unacknowledged for ${duration(heldMs)}, although later ` +
       `ones are acknowledged.${known === undefined ? "" : ` The consumer ${known.name} holds it.`}`,
-    remedy: `${MAY_AWAIT_RETRY} If ${who} hangs, restart it. Until the message is acknowledged, the cluster stores all messages after it.`,
+    remedy: `${MAY_AWAIT_RETRY} Until the message is acknowledged, the cluster stores all messages after it.`,
     ...(known === undefined ? {} : { client: known }),
     evidence: { markDeletePosition: cursor.markDeletePosition, unackedMessages: stats.unackedMessages ?? 0 },
   };

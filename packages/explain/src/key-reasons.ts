@@ -30,7 +30,7 @@ export const drainingKeys: Rule = ({ stats, later }) => {
     summary:
       `Delivery is blocked for ${count(blocking.length, "key")}. Later messages wait until the consumer ${name} has ` +
       `acknowledged ${entries(held)} that it received before another consumer joined.`,
-    remedy: `Let ${name} acknowledge its messages. ${MAY_AWAIT_RETRY} If ${name} hangs, restart it: its messages go to the other consumers.`,
+    remedy: `Let ${name} acknowledge its messages. ${MAY_AWAIT_RETRY}`,
     client: clientOf(consumer),
     evidence: { hash: hash.hash, unackMsgs: hash.unackMsgs, blockedAttempts: hash.blockedAttempts },
   };

@@ -75,6 +75,10 @@ export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
             found.all.total === 0 ? (
               <Notice title="There are no dead letters to return">
                 <p>Messages appear here when a consumer has failed to process them too often.</p>
+                <p>
+                  Returned and dismissed letters leave this list. They stay in the backlog until you clear it under
+                  Subscriptions.
+                </p>
               </Notice>
             ) : (
               <>
@@ -127,7 +131,7 @@ function LettersCard({ topic, found: { all, open, text, filter }, isBusy, act }:
         </h2>
         <span className="soft">
           {oldest.length < total && `The list shows the oldest ${count(oldest.length)}. `}A returned message is sent to
-          its topic again, so all subscriptions of that topic receive it.
+          its topic again, so all subscriptions and readers of that topic receive it.
         </span>
         <div className="row">
           <button type="button" disabled={isIdle} onClick={() => ask(groupsOf(wanted), isChosen, true)}>

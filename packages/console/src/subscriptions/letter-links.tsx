@@ -9,7 +9,7 @@ export function LetterLinks(origin: Origin): ReactNode {
   const topics = listed?.data?.filter((topic) => isLetterTopicOf(topic, origin)) ?? [];
   if (topics.length === 0) return null;
   return (
-    <p className="map row">
+    <p className="map row letter-links">
       {topics.map((topic) => (
         <ViewLink key={topic.name} view={topicView(topic, "letters")}>
           Dead letters in {topic.localName}
