@@ -1,4 +1,4 @@
--- Run once: psql --file schema.sql
+-- `npm run setup` creates these tables.
 CREATE TABLE outbox (id bigint PRIMARY KEY, event jsonb NOT NULL);
 CREATE TABLE outbox_counter AS SELECT 0::bigint AS id;
 

@@ -19,7 +19,13 @@ const reader = await client.createReader({
   },
 });
 
-for await (const { value: order } of reader) {
+for await (const message of reader) {
+  // A dead letter that an operator has returned to the topic would count twice.
+  if (message.producerName !== "outbox") {
+    console.warn(`Skipping ${message.messageId}, which is not from the outbox`);
+    continue;
+  }
+  const order = message.value;
   await db.query("BEGIN");
   await db.query(
     "INSERT INTO totals VALUES ($1, $2) ON CONFLICT (customer) DO UPDATE SET amount = totals.amount + $2",

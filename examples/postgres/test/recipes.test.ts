@@ -24,14 +24,7 @@ after(() => db.end());
 async function prepare(context: TestContext) {
   const t = await startTestCluster();
   context.after(() => t.close());
-  await t.admin.namespaces.setPolicy("public/default", "deduplication", true);
-  await t.admin.namespaces.setPolicy("public/default", "retention", {
-    retentionTimeInMinutes: -1,
-    retentionSizeInMB: -1,
-  });
-  await t.admin.topics.createPartitioned("orders", 3);
-
-  const env = { ...process.env, PULSAR_URL: t.serviceUrl };
+  const env = { ...process.env, PULSAR_URL: t.serviceUrl, PULSAR_ADMIN_URL: t.adminUrl };
 
   /** Starts a program, and returns a function that kills it. */
   function start(program: string, ...flags: string[]) {
@@ -51,6 +44,7 @@ async function prepare(context: TestContext) {
     while (!(await db.query(`SELECT ${condition} AS met`)).rows[0].met)
       await setTimeout(20, undefined, { signal: context.signal });
   }
+  await run("setup");
   return { t, start, run, until };
 }
 
@@ -87,9 +81,11 @@ test(
 
 test("a projection counts each event once after it is killed within a transaction", LIMIT, async (context) => {
   const { t, start, until } = await prepare(context);
-  const send = (list: typeof ORDERS) => Promise.all(list.map((order) => t.client.send(orders, order)));
+  const relay = await t.client.createProducer({ topic: orders, producerName: "outbox" });
+  const send = (list: typeof ORDERS) => Promise.all(list.map((order) => relay.send(order)));
   const sumOf = (list: typeof ORDERS) => list.reduce((sum, { amount }) => sum + amount, 0);
   const kill = start("projection");
+  await t.client.send(orders, { customer: "c-0", amount: 1 }); // A copy from another producer.
   await send(ORDERS.slice(0, 100));
   await until(`(SELECT sum(amount) FROM totals) = ${sumOf(ORDERS.slice(0, 100))}`);
 
@@ -126,7 +122,8 @@ test(
   LIMIT,
   async (context) => {
     const { t, start, run, until } = await prepare(context);
-    const send = (amount: number) => t.client.send(orders, { customer: "c-0", amount });
+    const relay = await t.client.createProducer({ topic: orders, producerName: "outbox" });
+    const send = (amount: number) => relay.send({ customer: "c-0", amount });
     await db.query("DELETE FROM totals; UPDATE totals_position SET position = ''");
     const kill = start("projection");
     await send(1);
@@ -134,8 +131,8 @@ test(
     await kill();
 
     await send(10);
-    await t.admin.topics.unload("orders");
-    await t.admin.topics.truncate("orders");
+    await t.admin.topics.unload(orders.name);
+    await t.admin.topics.truncate(orders.name);
     await send(100);
     await assert.rejects(run("projection"), { code: 1, stderr: /false alarm/ });
     assert.deepEqual((await db.query("SELECT amount::int FROM totals")).rows, [{ amount: 1 }]);
