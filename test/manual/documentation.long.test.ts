@@ -77,6 +77,15 @@ describe("documentation examples", () => {
     expect(pitfalls.filter(({ code }) => !SHOWN_PITFALLS[page]?.includes(code))).toEqual([]);
   });
 
+  it("runs the first guides one after another on one cluster", async () => {
+    await using cluster = await startCluster();
+    for (const guide of ["services", "schemas", "consuming", "sending", "client", "rxjs"]) {
+      const blocks = blocksOf(`docs/guides/${guide}.md`);
+      const printed = await runBlocks(`in-turn-${guide}`, blocks, cluster);
+      expect(printed, guide).toEqual(expect.arrayContaining(promisedOutputs(blocks)));
+    }
+  });
+
   it.each([
     ["README.md", 2],
     ["packages/client/README.md", 1],
