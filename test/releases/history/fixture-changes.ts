@@ -51,6 +51,13 @@ const CHANGES: readonly FixtureChange[] = [
         return durable === false;
       });`,
   },
+  // This fake broker would deliver to its latest consumer, which is the one that looks for missing chunks.
+  {
+    releases: ["0.1.0"],
+    file: "packages/client/src/consuming/chunked-messages.test.ts",
+    from: "texts: [text], metadata, redeliveryCount",
+    to: "$&, consumerId: broker.of(CommandType.SUBSCRIBE)[0].consumerId",
+  },
   // This test can take the consumer with which the old cluster prepares a subscription for its own reader.
   ...[
     { from: "const reader = await blue.client.createReader({", to: '$& readerName: "own",' },
