@@ -18,6 +18,8 @@ export class MetadataSession implements MetadataStore {
   readonly sessionId: number;
   readonly #store: MetadataState;
   readonly #timeoutMs: number;
+  /** False for a session on the store's own clock, such as that of the cluster itself, which nothing would renew. */
+  readonly #canFallSilent: boolean;
   readonly #keepAlive: Timer;
   readonly #watches = new Set<Disposable>();
   readonly #expiredListeners = new Set<() => void>();
@@ -34,6 +36,7 @@ export class MetadataSession implements MetadataStore {
     this.#timeoutMs = timeoutMs;
     this.sessionId = sessionId;
     this.#store = store;
+    this.#canFallSilent = nodeClock !== store.clock;
     this.#lastSeenMs = store.clock.monotonicMs();
     this.#expiry = this.#armExpiry(timeoutMs);
     this.#keepAlive = nodeClock.setTicker(timeoutMs / KEEP_ALIVES_PER_TIMEOUT, () => this.#seen());
@@ -144,6 +147,8 @@ export class MetadataSession implements MetadataStore {
     const check = (): void => {
       // Do not expire sessions while the store is unavailable. Afterwards, each session gets its full timeout again.
       if (!this.#store.available) this.#lastSeenMs = this.#store.clock.monotonicMs();
+      // After a pause of the whole process, as at a breakpoint, this check can run before the overdue keep-alive.
+      if (!this.#canFallSilent) this.#seen();
       const leftMs = this.#lastSeenMs + this.#timeoutMs - this.#store.clock.monotonicMs();
       if (leftMs <= 0) this.expire();
       else this.#expiry = this.#armExpiry(leftMs);

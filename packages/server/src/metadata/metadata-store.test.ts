@@ -177,3 +177,14 @@ describe.each([
     expect(await metadata.session().exists("/owner")).toBe(false);
   });
 });
+
+test.each([5000, 15_000, 25_000])("keeps the store's own session if the process pauses after %i ms", async (ms) => {
+  const clock = new ManualClock();
+  const session = createMemoryMetadata({ clock }).session();
+  await session.put("/e", bytes(""), { ephemeral: true });
+  await clock.advance(ms);
+  const ranMs = clock.monotonicMs.bind(clock);
+  clock.monotonicMs = () => ranMs() + 60_000;
+  await clock.advance(30_000);
+  expect(await session.exists("/e")).toBe(true);
+});
