@@ -63,7 +63,9 @@ export class Trace {
     if (this.#notes.length >= 2 * this.#linesMax) this.#notes = this.#notes.slice(-this.#linesMax);
     this.mixNumber(note.atMs);
     this.mixText(node);
-    this.mixText(what);
+    // The stack below a logged error depends on the caller of the simulation, and on the paths of its files.
+    const end = what.indexOf("\n");
+    this.mixText(end < 0 ? what : what.slice(0, end));
     this.#onLine?.(lineOf(note));
   }
 
