@@ -80,7 +80,13 @@ export function extendedDefinition(root: Shape, topic: TopicDefinition, converts
       const isSubclass = dialect === "java" && rivals.length > 1 && known.length > 0;
       if (best !== undefined) changes.push(...best);
       else if (isSubclass || isNewMember(shape, rivals, known)) changes.push("any");
-      else return deepest([mismatch(shape, type), ...(fits as Misfit[])]) as Misfit;
+      else {
+        const likeliest = branches.toSorted((a, b) => sharedFields(shape, b) - sharedFields(shape, a));
+        return deepest([
+          mismatch(shape, type),
+          ...likeliest.map((one) => fits[branches.indexOf(one)] as Misfit),
+        ]) as Misfit;
+      }
     }
     return changes.includes("any") ? ["any"] : [...new Set(changes)];
   }
@@ -213,6 +219,10 @@ function wideningFor(shape: Alternative, type: AvroType): Widening | undefined {
 /** Returns what the value of a key can be. JSON leaves out a key whose value is `undefined`. */
 function written(shape: Shape): Alternative[] {
   return alternativesOf(shape).filter(({ kind }) => kind !== "undefined");
+}
+
+function sharedFields(shape: Alternative, type: AvroType): number {
+  return isRecord(shape) ? shape.fields.filter(({ name }) => fieldNamed(type, name)).length : 0;
 }
 
 function hasUndefined(shape: Shape): boolean {
