@@ -220,6 +220,8 @@ describe("check and repair", () => {
     await store(3);
     for (const bookie of [0, 1]) for (const message of [7, bookie]) spoil(fileOf(bookie), message);
     rmSync(fileOf(2));
+    // A kill during a checkpoint makes a bookie replay its whole journal, which would bring the message back.
+    for (const bookie of [0, 1, 2]) spoil(fileOf(bookie, JOURNAL), 7);
     let kills = 0;
     for (let changes = 1; ; changes += 13) {
       const copy = join(root, `killed-${changes}`);
