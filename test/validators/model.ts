@@ -197,7 +197,9 @@ export class Generator {
       for (const field of copy.fields)
         if (field.name !== "type" && field.presence !== "defaulted") field.model = this.transformed(field.model);
     } else if ("parts" in copy) {
-      (copy.parts as Model[]) = copy.parts.map((part) => this.transformed(part, copy.kind === "events"));
+      // Arktype rejects a union of `null` and a transform that takes `null`.
+      const overlaps = copy.kind === "nullable" && copy.parts[0].kind === "nullable";
+      (copy.parts as Model[]) = copy.parts.map((part) => this.transformed(part, copy.kind === "events" || overlaps));
     }
     if (copy.kind === "string" && this.pick([true, false])) return { kind: "escaped" };
     return isMember || this.#random.integer(4) > 0 ? copy : { kind: "sealed", parts: [copy] };
