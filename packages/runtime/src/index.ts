@@ -22,6 +22,7 @@ export { FrameJoiner, type FrameOutput } from "./kit/frame-joiner.ts";
 export { inCurrentZone, keepUnwrapped } from "./kit/frameworks.ts";
 export { Heap } from "./kit/heap.ts";
 export { hasIdentity, isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
+export { ignoreFailure } from "./kit/ignore-failure.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { joined } from "./kit/joined.ts";
 export { LogLimiter, type LogLine } from "./kit/log-limiter.ts";

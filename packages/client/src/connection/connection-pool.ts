@@ -1,5 +1,4 @@
-import type { ClientTlsOptions } from "@pulsewire/runtime";
-import { HostRotation } from "@pulsewire/runtime";
+import { type ClientTlsOptions, HostRotation, ignoreFailure } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, connectionLost, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import type { Connection } from "./connection.ts";
@@ -199,6 +198,7 @@ export class ConnectionPool {
     this.#connections.clear();
     for (const connection of [...this.#open.keys()]) connection.fail(error);
     this.#endDials(error);
+    // Ignore the error here. The caller that requested the connection receives it.
     for (const connection of opening) connection.then((opened) => opened.fail(error), ignoreFailure);
   }
 
@@ -299,8 +299,4 @@ function keyOf({ address, proxyTo = "" }: Target): string {
 
 function closedWhileConnecting(): PulsarError {
   return new AlreadyClosedError("the client was closed while it was connecting");
-}
-
-function ignoreFailure(): void {
-  // Ignore the error here. The caller that requested the connection receives it.
 }

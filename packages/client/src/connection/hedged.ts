@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
+import { type Clock, ignoreFailure, type Timer } from "@pulsewire/runtime";
 
 /** An attempt that can be stuck although another one would succeed. */
 export interface Hedge<T> {
@@ -22,6 +22,7 @@ export function hedged<T>(clock: Clock, first: Promise<T>, hedge: Hedge<T>): Pro
     const wait = (): void => {
       const next = (): void => {
         wait();
+        // The first attempt decides whether the caller fails.
         hedge.again()?.then(succeed, ignoreFailure);
       };
       timer = clock.setTimer(hedge.delayMs(), next, { recurring: true });
@@ -32,8 +33,4 @@ export function hedged<T>(clock: Clock, first: Promise<T>, hedge: Hedge<T>): Pro
       reject(error);
     });
   });
-}
-
-function ignoreFailure(): void {
-  // The first attempt decides whether the caller fails.
 }

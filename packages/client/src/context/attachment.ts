@@ -1,4 +1,4 @@
-import { type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { type Deferred, deferred, ignoreFailure, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import { ConnectionReporter } from "../connection/connection-change.ts";
 import { timedOut } from "../connection/disconnection.ts";
@@ -95,7 +95,7 @@ export class Attachment {
   #migrating = false;
   /** Incremented when the client moves to another cluster, which makes the results of earlier lookups obsolete. */
   #generation = 0;
-  #stopListening: () => void = ignoreFailure;
+  #stopListening: () => void = () => undefined;
 
   constructor(context: ClientContext, target: AttachTarget) {
     this.#context = context;
@@ -385,8 +385,4 @@ export class Attachment {
     this.#reporter.retrying(error, waitMs);
     this.#wait(waitMs);
   }
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure here. `start` reports it.
 }

@@ -1,4 +1,4 @@
-import { keepUnwrapped, observed, type ReceiverObserver } from "@pulsewire/runtime";
+import { ignoreFailure, keepUnwrapped, observed, type ReceiverObserver } from "@pulsewire/runtime";
 import { messagesUntilClosed } from "../consuming/handling/messages-until-closed.ts";
 import { type OpenConsumerOptions, openConsumer } from "../consuming/open-consumer.ts";
 import type { ReceiveOptions, SeekFunction, SeekOptions, SeekPosition } from "../consuming/options/consumer.ts";
@@ -74,6 +74,7 @@ export class TopicReader implements Reader<unknown> {
     // Acknowledge the message only to update the position in the broker's statistics. The reader does not depend on it.
     // Within a batch, this would take time in proportion to the size of the batch for each message.
     if (message.batchIndex + 1 >= message.batchSize || this.queuedMessages === 0) {
+      // Ignore the failure, because the reader tracks its own position.
       this.#consumer.acknowledgeRead(message).catch(ignoreFailure);
     }
     return message;
@@ -113,10 +114,6 @@ export class TopicReader implements Reader<unknown> {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure, because the reader tracks its own position.
 }
 
 /** What a reader is for. */

@@ -1,4 +1,4 @@
-import { type Deferred, deferred, type TimeLimit } from "@pulsewire/runtime";
+import { type Deferred, deferred, ignoreFailure, type TimeLimit } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { type PulsarError, type PulsarErrorCode, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import { asLateSend } from "../errors/outage.ts";
@@ -131,6 +131,7 @@ export class SegmentSender {
   /** Sends the open batches. */
   flush(): void {
     const flush = (): Promise<void> => this.#producer.flush();
+    // Ignore the failure here. Each send's own promise reports it.
     (this.#isReady ? flush() : this.#line.whenLeft().then(flush)).catch(ignoreFailure);
   }
 
@@ -243,8 +244,4 @@ export class SegmentSender {
     this.#limit.cancel();
     return this.#held.splice(0).sort((a, b) => a.order - b.order);
   }
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure here. Each send's own promise reports it.
 }

@@ -1,4 +1,4 @@
-import { Backoff, type Deferred, deferred, pause, TimeLimit } from "@pulsewire/runtime";
+import { Backoff, type Deferred, deferred, ignoreFailure, pause, TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
 import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
@@ -162,6 +162,7 @@ export class TopicSegments implements ProducerPartitions {
     // segment before it reports the successors.
     const isReachable = this.#watch.isConnected || this.disconnected().length === 0;
     const isStoring = this.#ended === undefined && this.#pending.count > 0 && isReachable;
+    // Ignore the failure here. Each send's own promise reports it.
     if (isStoring) await waits.bounded(this.flush(), operationTimeoutMs, () => error).catch(ignoreFailure);
     this.#ended ??= error;
     this.#watch.close();
@@ -297,6 +298,7 @@ export class TopicSegments implements ProducerPartitions {
 
   /** Connects to all segments, because other producers could otherwise use them. */
   #openAll(): void {
+    // Ignore the failure here. Each send's own promise reports it.
     for (const segment of this.#active) this.#senderOf(segment).open().catch(ignoreFailure);
   }
 
@@ -327,8 +329,4 @@ export class TopicSegments implements ProducerPartitions {
     this.#ended ??= error;
     for (const sender of this.#senders.values()) void sender.close(error);
   }
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure here. Each send's own promise reports it.
 }

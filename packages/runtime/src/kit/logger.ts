@@ -1,4 +1,5 @@
 import { isThenable } from "./identity.ts";
+import { ignoreFailure } from "./ignore-failure.ts";
 import { logText } from "./log-text.ts";
 
 /** Receives log messages. `console` and pino loggers have this interface. */
@@ -49,14 +50,11 @@ export function guardedLogger(logger: Logger): Logger {
     (text: string): void => {
       try {
         const result: unknown = logger[level](entryOf(text));
+        // Ignore an error of the logger, because there is no other place to report it.
         if (isThenable(result)) result.then(undefined, ignoreFailure);
       } catch {
         // Ignore an error of the logger, because there is no other place to report it.
       }
     };
   return { debug: guard("debug"), info: guard("info"), warn: guard("warn"), error: guard("error") };
-}
-
-function ignoreFailure(): void {
-  // Ignore an error of the logger, because there is no other place to report it.
 }

@@ -1,3 +1,4 @@
+import { ignoreFailure } from "../kit/ignore-failure.ts";
 import { microtask } from "../kit/microtask.ts";
 import { type Channel, type ChannelSink, NetworkError } from "../network.ts";
 
@@ -83,6 +84,7 @@ export class StreamChannel implements Channel {
     this.#error = error;
     this.#queue = [];
     this.resume();
+    // A socket that has failed cannot be closed, and the sink has already received its error.
     this.#socket.close().catch(ignoreFailure);
     microtask(() => this.#report());
   }
@@ -129,8 +131,4 @@ export class StreamChannel implements Channel {
     if (this.#error === undefined) sink?.onClose();
     else sink?.onClose(this.#error);
   }
-}
-
-function ignoreFailure(): void {
-  // A socket that has failed cannot be closed, and the sink has already received its error.
 }

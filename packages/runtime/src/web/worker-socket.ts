@@ -1,3 +1,4 @@
+import { ignoreFailure } from "../kit/ignore-failure.ts";
 import { platformDelay } from "../kit/long-timer.ts";
 import { type Channel, type ConnectOptions, NetworkError, type TcpAddress, type TlsAddress } from "../network.ts";
 import { StreamChannel, type StreamSocket } from "./stream-channel.ts";
@@ -41,6 +42,7 @@ export async function connectSocket(address: TcpAddress | TlsAddress, options: C
   if (signal?.aborted) throw aborted();
   const secureTransport = transport === "tls" ? "on" : "off";
   const socket = sockets.connect({ hostname, port }, { secureTransport, allowHalfOpen: false });
+  // The attempt to connect, or the channel, reports the same error.
   socket.closed.catch(ignoreFailure);
   let cleanUp: (() => void) | undefined;
   try {
@@ -59,13 +61,10 @@ export async function connectSocket(address: TcpAddress | TlsAddress, options: C
     });
     return new StreamChannel(socket, transport, what);
   } catch (error) {
+    // The attempt to connect, or the channel, reports the same error.
     socket.close().catch(ignoreFailure);
     throw error;
   } finally {
     cleanUp?.();
   }
-}
-
-function ignoreFailure(): void {
-  // The attempt to connect, or the channel, reports the same error.
 }

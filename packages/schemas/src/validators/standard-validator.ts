@@ -1,4 +1,4 @@
-import { isThenable } from "@pulsewire/runtime";
+import { ignoreFailure, isThenable } from "@pulsewire/runtime";
 /**
  * A validator with the interface of Standard Schema (https://standardschema.dev), as in zod, valibot and arktype. If it
  * also supports Standard JSON Schema, the topic's schema is derived from it.
@@ -77,6 +77,7 @@ export function validate(validator: StandardValidator, value: unknown): Standard
     const result = validator["~standard"].validate(value);
     // Copy the issues, because arktype returns them in a subclass of Array.
     if (!isThenable(result)) return result.issues === undefined ? result : { issues: [...result.issues] };
+    // Ignore a rejection of the validator, because `validate` throws its own error.
     result.then(undefined, ignoreFailure);
   }
   try {
@@ -100,8 +101,4 @@ export function issuesError(issues: readonly StandardIssue[]): TypeError {
 
 export function pathOf({ path = [] }: StandardIssue): PropertyKey[] {
   return Array.from(path, (part) => (typeof part === "object" && part !== null ? part.key : part));
-}
-
-function ignoreFailure(): void {
-  // Ignore a rejection of the validator, because `validate` throws its own error.
 }

@@ -1,5 +1,5 @@
 import { type CommandSendError, type CommandSendReceipt, MessageFrameWriter, ServerError } from "@pulsewire/protocol";
-import type { TimeLimit } from "@pulsewire/runtime";
+import { ignoreFailure, type TimeLimit } from "@pulsewire/runtime";
 import type { Connection } from "../../connection/connection.ts";
 import type { Detachment, ProducerHandler } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
@@ -612,8 +612,4 @@ function outOfTurn(topic: string): PulsarError {
 
 function closed(topic: string): AlreadyClosedError {
   return new AlreadyClosedError(`the producer of ${topic} is closed`);
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure here. Each send's own promise reports it.
 }

@@ -1,5 +1,4 @@
-import type { Logger } from "@pulsewire/runtime";
-import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, ignoreFailure, type Logger } from "@pulsewire/runtime";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError } from "../../../errors/errors.ts";
 import type { Message } from "../../../messages/message.ts";
 import { MessageId } from "../../../messages/message-id.ts";
@@ -435,6 +434,7 @@ export class ConsumerPartitions implements MessageSource {
     checking.done.resolve();
     // Skip topics without messages, because the broker may not report their end.
     const isFollowed = [...this.#byTopic.keys()].some((topic) => this.#options.source.topics.isFollowed?.(topic));
+    // Ignore the failure, because it only delays the next topics until the end of the current ones.
     if (isFollowed && !this.#options.closed()) this.#hasMessage().catch(ignoreFailure);
   }
 
@@ -477,10 +477,6 @@ function anyTrue(answers: readonly Promise<boolean | undefined>[]): Promise<bool
     for (const answer of answers) answer.then((value) => value === true && resolve(true), reject);
     Promise.all(answers).then((all) => resolve(all.includes(undefined) ? undefined : false), reject);
   });
-}
-
-function ignoreFailure(): void {
-  // Ignore the failure, because it only delays the next topics until the end of the current ones.
 }
 
 /** Returns whether a list contains a topic or, for a partition, its partitioned topic. */
