@@ -65,8 +65,7 @@ export type { SubscriptionType } from "./consuming/options/subscription-type.ts"
 export type { SubscriptionTopicsMode } from "./consuming/options/topics-pattern.ts";
 export type { ClientHealth } from "./core/client-health.ts";
 export type { PulsarClientOptions } from "./core/client-options.ts";
-export type { CryptoKeyReader, EncryptionKeyInfo } from "./crypto/crypto-key-reader.ts";
-export { type FixedKeys, fixedKeys } from "./crypto/keys.ts";
+export { type CryptoKeyReader, type EncryptionKeyInfo, type FixedKeys, fixedKeys } from "./crypto/crypto-key-reader.ts";
 export type { ClientErrorCode, ServerErrorName } from "./errors/error-codes.ts";
 export {
   AlreadyClosedError,

@@ -4,7 +4,7 @@ import { type ClientRuntime, deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { CoreAdmin } from "../admin/core-admin.ts";
 import { FullClient } from "../client.ts";
-import { fixedKeys } from "../crypto/keys.ts";
+import { fixedKeys } from "../crypto/crypto-key-reader.ts";
 import { controlledClusterFailover } from "../failover/controlled-cluster-failover.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";

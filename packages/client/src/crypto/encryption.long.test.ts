@@ -8,8 +8,7 @@ import type { ProducerOptions } from "../producing/options/producer-options.ts";
 import { take } from "../testing/consumer-fixture.ts";
 import type { Sent } from "../testing/fake-broker.ts";
 import { type Fixture, outcome, startFixture } from "../testing/fixture.ts";
-import type { CryptoKeyReader, EncryptionKeyInfo } from "./crypto-key-reader.ts";
-import { fixedKeys } from "./keys.ts";
+import { type CryptoKeyReader, type EncryptionKeyInfo, fixedKeys } from "./crypto-key-reader.ts";
 
 function pair(): { publicKey: string; privateKey: string } {
   const { publicKey, privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });

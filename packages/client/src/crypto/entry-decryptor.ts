@@ -2,9 +2,8 @@ import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import { BoundedMap, type Clock, type DataKey, type Encryption, isThenable } from "@pulsewire/runtime";
 import { PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
 import type { Waits } from "../kit/waits.ts";
-import type { CryptoKeyReader, EncryptionKeyInfo } from "./crypto-key-reader.ts";
+import { type CryptoKeyReader, checkKeyInfo, type EncryptionKeyInfo } from "./crypto-key-reader.ts";
 import { type KeyStoreFailure, KeyStoreFailures, soundsLikeOutage } from "./key-store-failure.ts";
-import { checkKeyInfo } from "./keys.ts";
 
 /**
  * Maximum number of cached data keys. Without the cache, decrypting each entry would need a call of the key reader and

@@ -6,9 +6,8 @@ import { AlreadyClosedError, PulsarError, reasonOf, TimeoutError } from "../erro
 import { asOutage } from "../errors/outage.ts";
 import { loadEncryption } from "../kit/loaded.ts";
 import type { Waits } from "../kit/waits.ts";
-import type { CryptoKeyReader } from "./crypto-key-reader.ts";
+import { type CryptoKeyReader, checkKeyInfo } from "./crypto-key-reader.ts";
 import { KeyStoreFailures } from "./key-store-failure.ts";
-import { checkKeyInfo } from "./keys.ts";
 
 /** Time in ms after which a data key is replaced, as in Pulsar's own clients. */
 const DATA_KEY_AGE_MS_MAX = 4 * 60 * 60 * 1000;

@@ -4,7 +4,7 @@ import { tlsAuthentication } from "../auth/authentication-files.ts";
 import { oauth2Authentication } from "../auth/oauth2-authentication.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import { multiplierRedeliveryBackoff } from "../consuming/options/redelivery-backoff.ts";
-import { fixedKeys } from "../crypto/keys.ts";
+import { fixedKeys } from "../crypto/crypto-key-reader.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { jsonSchema } from "../schema/json-schema.ts";
 import { keyValueSchema } from "../schema/key-value-schema.ts";
