@@ -43,7 +43,7 @@ exports.Long = exports.base64 = null;
 const UNUSED =
   "(?:(?:[su]?int|s?fixed)(?:32|64)s|bools|floats|doubles|stringVerify|readStrict|finishInto|toLong|fromHash|toHash)";
 const UNUSED_METHODS = new RegExp(
-  String.raw`^(?:Reader|Writer|LongBits|utf8)(?:\.prototype)?\.(?:${UNUSED}|reset) = (?:[\w.]+;|function .*?^};)`,
+  String.raw`^(?:(?:Reader|Writer|LongBits|utf8)(?:\.prototype)?\.(?:${UNUSED}|reset)|LongBits\.prototype\.length) = (?:[\w.]+;|function .*?^};)`,
   "gms",
 );
 
@@ -84,7 +84,8 @@ export const smallProtobufjs = {
     // Tests of the sources have the whole library, so only the build can notice such a call.
     setup.onEnd(({ outputFiles = [] }) => {
       const calls = outputFiles.flatMap(
-        ({ text }) => text.match(new RegExp(String.raw`(?:\.${UNUSED}|\bw(?:riter)?\.reset)\(`, "g")) ?? [],
+        ({ text }) =>
+          text.match(new RegExp(String.raw`(?:\.${UNUSED}|\bw(?:riter)?\.reset)\(|\.length\((?=\))`, "g")) ?? [],
       );
       return { errors: calls.map((call) => ({ text: `Remove the method from UNUSED: the bundle calls ${call})` })) };
     });
