@@ -50,7 +50,9 @@ const UNUSED_METHODS = new RegExp(
 /** Returns `UTILITIES`. Throws if the version of protobufjs in a folder needs more. */
 function utilitiesFor(folder) {
   for (const file of ["index-minimal.js", "reader.js", "reader_buffer.js", "writer.js", "writer_buffer.js"]) {
-    for (const [, name] of readFileSync(join(folder, file), "utf8").matchAll(/\butil\.(\w+)/g)) {
+    const text = readFileSync(join(folder, file), "utf8");
+    if (text.includes(".length()")) throw new Error(`Remove LongBits.length from UNUSED_METHODS: ${file} calls it`);
+    for (const [, name] of text.matchAll(/\butil\.(\w+)/g)) {
       if (!UTILITIES.includes(`exports.${name} =`)) throw new Error(`Add ${name} to UTILITIES: ${file} uses it`);
     }
   }
@@ -84,8 +86,7 @@ export const smallProtobufjs = {
     // Tests of the sources have the whole library, so only the build can notice such a call.
     setup.onEnd(({ outputFiles = [] }) => {
       const calls = outputFiles.flatMap(
-        ({ text }) =>
-          text.match(new RegExp(String.raw`(?:\.${UNUSED}|\bw(?:riter)?\.reset)\(|\.length\((?=\))`, "g")) ?? [],
+        ({ text }) => text.match(new RegExp(String.raw`(?:\.${UNUSED}|\bw(?:riter)?\.reset)\(`, "g")) ?? [],
       );
       return { errors: calls.map((call) => ({ text: `Remove the method from UNUSED: the bundle calls ${call})` })) };
     });
