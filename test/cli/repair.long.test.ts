@@ -95,7 +95,7 @@ describe("check and repair", () => {
 
   it.each(["payload", "head"])("give up only the message with a damaged %s, and only with consent", async (part) => {
     const ledgerId = await store(1);
-    spoil(fileOf(0), 7, part);
+    for (const name of [LOG, JOURNAL]) spoil(fileOf(0, name), 7, part);
     const [code, json] = await runCli("check", data, "--json");
     expect(code).toBe(4);
     const lost = [{ of: "messages", ledgerId, firstEntryId: 7, lastEntryId: 7 }];
@@ -115,6 +115,31 @@ describe("check and repair", () => {
     for (let run = 0; run < 2; run++) expect(await runCli("repair", data, "--accept-loss")).toEqual([0, givenUp]);
     expect(await read(1)).toEqual(ALL_BUT_7);
   });
+
+  const damageTo = {
+    "a payload": (path) => spoil(path, 7),
+    "a head": (path) => spoil(path, 7, "head"),
+    "the end": (path) => truncateSync(path, 500),
+    all: (path) => rmSync(path),
+  };
+
+  it.each(Object.keys(damageTo).flatMap((part) => [1, 3].map((bookies) => [part, bookies])))(
+    "restore %s of the entry logs of %i bookies from a journal",
+    async (part, bookies) => {
+      await store(bookies);
+      for (let bookie = 0; bookie < bookies; bookie++) damageTo[part](fileOf(bookie));
+      for (let bookie = 1; bookie < bookies; bookie++) spoil(fileOf(bookie, JOURNAL), 7);
+      // The search continues after a damaged record, which nothing needs here.
+      if (part.startsWith("a ")) spoil(fileOf(0, JOURNAL), 3, "head");
+      const before = fingerprint(data);
+      expect(await runCli("check", data)).toEqual([3, expect.stringContaining(LOG)]);
+      expect(fingerprint(data)).toBe(before);
+      expect([await codeOf("repair", data, "--accept-loss"), await codeOf("check", data)]).toEqual([0, 0]);
+      // Leaves only the last bookie, whose own journal lacks a message.
+      for (let bookie = 0; bookie < bookies - 1; bookie++) rmSync(fileOf(bookie, ""), { recursive: true });
+      expect(await read(bookies)).toEqual(TEXTS);
+    },
+  );
 
   it.each(["FORMAT", "bookies/0/VERSION", "bookies/0/checkpoint", "bookies/0/index"])(
     "restore %s without another bookie",
@@ -163,7 +188,7 @@ describe("check and repair", () => {
       await client.send(TOPIC, TEXTS[7], { transaction });
       await transaction.commit();
     }
-    spoil(fileOf(0), 7);
+    for (const name of [LOG, JOURNAL]) spoil(fileOf(0, name), 7);
     expect(await runCli("check", data)).toEqual([4, expect.stringContaining("any transaction whose commit")]);
   });
 
@@ -220,8 +245,9 @@ describe("check and repair", () => {
     await store(3);
     for (const bookie of [0, 1]) for (const message of [7, bookie]) spoil(fileOf(bookie), message);
     rmSync(fileOf(2));
-    // A kill during a checkpoint makes a bookie replay its whole journal, which would bring the message back.
+    // Only the first bookie's journal keeps message 0.
     for (const bookie of [0, 1, 2]) spoil(fileOf(bookie, JOURNAL), 7);
+    for (const path of [fileOf(1), fileOf(1, JOURNAL), fileOf(2, JOURNAL)]) spoil(path, 0);
     let kills = 0;
     for (let changes = 1; ; changes += 13) {
       const copy = join(root, `killed-${changes}`);

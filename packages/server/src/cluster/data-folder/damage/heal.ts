@@ -31,7 +31,7 @@ type Storages = ReadonlyMap<StoredBookie, OfflineStorage>;
 /**
  * Repairs what a survey has found. Foreign folders must have been emptied. Each step is durable before the next one
  * removes evidence, so a new survey after a crash finds the remaining work:
- * 1. Copy the missing entries between the bookies.
+ * 1. Restore the missing entries from the journals, and copy them between the bookies.
  * 2. Close the damaged ledgers, and record their accepted losses.
  * 3. End their limbo.
  * 4. Replace the damaged entry logs, unless a loss remains that an intact file could still undo.
@@ -50,6 +50,7 @@ export async function healDirectory(survey: Survey, options: HealOptions): Promi
       const isNeeded = bookie.problems.size + bookie.copies.size > 0 || involved.has(bookie.id);
       if (isNeeded) storages.set(bookie, await openBookie(bookie, survey, ends, options));
     }
+    for (const [{ copies }, storage] of storages) await storage.restoreFromJournal(copies);
     await copyLacking(damaged, storages, options);
     const unsettled = new Set(damaged.filter(({ isLost }) => isLost && !acceptLoss).map(({ ledgerId }) => ledgerId));
     for (const ledger of damaged) if (!unsettled.has(ledger.ledgerId)) await close(ledger, metadata.ledgers, storages);

@@ -6,7 +6,7 @@ import { StorageError } from "../../../bookkeeper/bookie/storage-error.ts";
 import type { LedgerMetadata } from "../../../bookkeeper/client/ledger-metadata.ts";
 import { closedBy, hasLoss, judgeLedger, type LedgerVerdict } from "../../../bookkeeper/client/ledger-verdict.ts";
 import { bookieNodeId } from "../../../bookkeeper/wire/bookie-id.ts";
-import { type EntryRanges, unionOf, within } from "../../../bookkeeper/wire/entry-ranges.ts";
+import { type EntryRanges, unionOf, within, without } from "../../../bookkeeper/wire/entry-ranges.ts";
 import type { LedgerCopy } from "../../../bookkeeper/wire/ledger-copy.ts";
 import { type LedgerUse, lacksNeededEntries } from "../../../managed-ledger/ledger-lists.ts";
 import { COOKIE_FILE } from "../bookie-folder.ts";
@@ -141,6 +141,8 @@ function judge(
     const { isInLimbo, damaged } = copies.get(bookie) ?? NO_COPY;
     return isInLimbo ? ids : within(ids, damaged);
   });
+  const restorable = unionOf(bookies.flatMap((bookie) => bookie.copies.get(ledgerId)?.onlyInJournal ?? []));
+  lostCopies.push(...within(restorable, without([[0, verdict.lastEntryId]], metadata.givenUp ?? [])));
   const isLost = hasLoss(verdict) && lacksNeededEntries(closedBy(metadata, verdict, 0), use);
   const healable = unionOf(isLost ? lostCopies : [...lostCopies, ...verdict.lost]);
   const needsRepair = hasLoss(verdict) || healable.length > 0 || [...copies.values()].some((copy) => copy.isInLimbo);
