@@ -81,7 +81,7 @@ export function extendedDefinition(root: Shape, topic: TopicDefinition, converts
       if (best !== undefined) changes.push(...best);
       else if (isSubclass || isNewMember(shape, rivals, known)) changes.push("any");
       else {
-        const likeliest = branches.toSorted((a, b) => sharedFields(shape, b) - sharedFields(shape, a));
+        const likeliest = branches.toSorted((a, b) => countFieldsIn(shape, b) - countFieldsIn(shape, a));
         return deepest([
           mismatch(shape, type),
           ...likeliest.map((one) => fits[branches.indexOf(one)] as Misfit),
@@ -221,7 +221,7 @@ function written(shape: Shape): Alternative[] {
   return alternativesOf(shape).filter(({ kind }) => kind !== "undefined");
 }
 
-function sharedFields(shape: Alternative, type: AvroType): number {
+function countFieldsIn(shape: Alternative, type: AvroType): number {
   return isRecord(shape) ? shape.fields.filter(({ name }) => fieldNamed(type, name)).length : 0;
 }
 

@@ -122,12 +122,12 @@ export function checked(shape: Shape): Shape {
 
 /** Marks a shape without copying it, because a definition names each record once. A hidden shape stays hidden. */
 export function marked(shape: Shape, mark: UnionShape["mark"] = "transform", before?: StandardValidator): Shape {
-  if (isOpaque(shape)) return mark === "transform" ? TRANSFORMED : shape;
+  if (showsNothing(shape)) return mark === "transform" ? TRANSFORMED : shape;
   return shape === ANY ? shape : { kind: "union", members: [shape], mark, before };
 }
 
 /** Returns whether a shape shows nothing of the values that it takes. */
-export function isOpaque(shape: Shape): boolean {
+export function showsNothing(shape: Shape): boolean {
   return shape === HIDDEN || shape === TRANSFORMED;
 }
 

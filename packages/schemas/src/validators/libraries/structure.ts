@@ -4,7 +4,7 @@ import type { StandardValidator } from "../standard-validator.ts";
 import { readArktype } from "./arktype.ts";
 import { readEffect } from "./effect.ts";
 import { readJsonSchema } from "./json-schema.ts";
-import { isOpaque, type Reader, readAll } from "./reading.ts";
+import { type Reader, readAll, showsNothing } from "./reading.ts";
 import { readValibot } from "./valibot.ts";
 import { readZod } from "./zod.ts";
 
@@ -33,13 +33,13 @@ export function structureOf(validator: StandardValidator, describes = true): Rea
   const own = reader && readAll(validator, reader);
   const isPartial = own?.isPartial ?? false;
   // A converter calls the functions that compute defaults, so it runs only if its result is needed.
-  if (!describes && own !== undefined && !isOpaque(own.shape))
+  if (!describes && own !== undefined && !showsNothing(own.shape))
     return { ...own, described: own.shape, title: undefined };
   // Zod's converter breaks a lazy schema for good if its target is not initialised yet.
   const json = isPartial && "_zod" in validator ? undefined : readJsonSchema(validator);
   // A string or a number in a JSON Schema can stand for a date or a bigint.
   const shape: Shape =
-    own && !isOpaque(own.shape) ? own.shape : { ...own?.shape, kind: "hidden", declared: json?.shape };
+    own && !showsNothing(own.shape) ? own.shape : { ...own?.shape, kind: "hidden", declared: json?.shape };
   // Effect describes bytes and bigints as text. That is true of bytes, but the payload has a number for a bigint.
   const isDescribedByEffect = reader === READERS.effect && validator["~standard"].jsonSchema !== undefined;
   const stored =
