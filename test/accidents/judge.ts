@@ -1,10 +1,18 @@
 // Takes a data directory through an accident, and compares the reports with what a server then delivers.
 import assert from "node:assert/strict";
-import { cpSync, renameSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { MessageId } from "@pulsewire/client";
 import { createSeededRandom, type Random } from "@pulsewire/runtime";
+import { createReadOnlyDisk } from "@pulsewire/runtime/node";
 import { StorageError } from "@pulsewire/server";
+import { readCheckpoint } from "../../packages/server/src/bookkeeper/bookie/checkpoint/checkpoint.ts";
+import { journalPath } from "../../packages/server/src/bookkeeper/bookie/journal/journal-file.ts";
+import {
+  isEntry,
+  RECORD_HEAD_BYTES,
+  readHead,
+} from "../../packages/server/src/bookkeeper/bookie/records/entry-record.ts";
 import { checkFolder, repairFolder } from "../../packages/server/src/cluster/data-folder/check-and-repair.ts";
 import type { CheckReport } from "../../packages/server/src/cluster/data-folder/damage/check-report.ts";
 import { befall, KINDS } from "./accidents.ts";
@@ -36,7 +44,7 @@ export async function playAccident(seed: number, folder: string, story: string[]
     story.push(`${kind} ${hit.join(" and ")}`);
   }
   const before = fingerprint(path);
-  const report = await checkFolder({ path, clock });
+  let report = await checkFolder({ path, clock });
   assert.equal(fingerprint(path), before, "the check has changed a file");
   story.push(report.needsBackup ?? report.status);
   if (report.needsBackup !== undefined) {
@@ -55,7 +63,14 @@ export async function playAccident(seed: number, folder: string, story: string[]
     assert.notEqual(report.status, "lost", "a loss although two bookies are intact");
   }
   const way = ["repaired", "started, repaired", "started, put back"][random.integer(3)];
-  if (way !== "repaired") await startAndStop(path, shape, report, past, story);
+  const journals = report.files.filter(({ problem }) => problem.startsWith("only the journal"));
+  if (journals.length > 0) story.push("last copies in a journal");
+  if (way !== "repaired") {
+    // This operator starts without a check. If it would have warned, it must still be exact about everything else.
+    for (const journal of journals) await spoilOldEntries(dirname(journal.path), hit);
+    if (journals.length > 0) report = await checkFolder({ path, clock });
+    await startAndStop(path, shape, report, past, story);
+  }
   // A start does not notice changed bytes in an entry log, and appends to it. The earlier file then lacks those entries.
   const canReturn = (name) =>
     /^bookies\/\d+\/(journal|entry-logs|checkpoint)/.test(name) &&
@@ -107,6 +122,19 @@ async function copySlowly(from: string, to: string, random: Random, work: () => 
     copyFile(name, from, to);
     if (random.integer(5) === 0) await work();
   }
+}
+
+/** Damages the entries that a bookie's journal has from before its checkpoint, which a start does not read. */
+async function spoilOldEntries(bookie: string, hit: string[]) {
+  const isHit = hit.some((name) => `${bookie}/checkpoint`.endsWith(name));
+  const { mark } = await readCheckpoint(createReadOnlyDisk(bookie), isHit ? "checkpoint.copy" : "checkpoint");
+  const file = join(bookie, journalPath(mark.fileId));
+  const bytes = readFileSync(file);
+  for (let at = 0; at < mark.offset; at++) {
+    const head = readHead(bytes, at);
+    if (head !== undefined && isEntry(head)) bytes[at + RECORD_HEAD_BYTES] ^= 1;
+  }
+  writeFileSync(file, bytes);
 }
 
 /** Starts the damaged directory as an operator would who knows nothing yet. It must serve the topics without a loss. */

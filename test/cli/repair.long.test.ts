@@ -84,7 +84,9 @@ describe("check and repair", () => {
   it("heal each bookie from the others, and save the damaged files", async () => {
     await store(3);
     const damaged = [0, 1, 2].map((bookie) => spoil(fileOf(bookie), bookie));
-    expect(await runCli("check", data)).toEqual([3, expect.stringContaining(`\`pulsewire repair ${data}\``)]);
+    const [code, text] = await runCli("check", data);
+    expect([code, text]).toEqual([3, expect.stringContaining(`\`pulsewire repair ${data}\``)]);
+    expect(text).not.toContain("journal");
     expect(await runCli("repair", data)).toEqual([0, expect.stringContaining("Healed 3 entries")]);
     const aside = join(data, "damaged");
     expect(filesBelow(aside).map((name) => readFileSync(join(aside, name)))).toEqual(damaged);
@@ -132,7 +134,10 @@ describe("check and repair", () => {
       // The search continues after a damaged record, which nothing needs here.
       if (part.startsWith("a ")) spoil(fileOf(0, JOURNAL), 3, "head");
       const before = fingerprint(data);
-      expect(await runCli("check", data)).toEqual([3, expect.stringContaining(LOG)]);
+      expect(await runCli("check", data)).toEqual([
+        3,
+        expect.stringContaining(`${fileOf(0, "journal")}: only the journal still has`),
+      ]);
       expect(fingerprint(data)).toBe(before);
       expect([await codeOf("repair", data, "--accept-loss"), await codeOf("check", data)]).toEqual([0, 0]);
       // Leaves only the last bookie, whose own journal lacks a message.

@@ -92,6 +92,7 @@ export async function surveyDirectory(
     return `the metadata lacks its last ${cluster.missingChanges} changes, and with them the topics of stored messages`;
   }
   for (const ledger of ledgers) noteDamagedLogs(ledger, bookies);
+  for (const ledger of ledgers) noteLastCopies(ledger, bookies);
   return { cluster, lacksFormat, bookies, ledgers };
 }
 
@@ -147,6 +148,18 @@ function judge(
   const healable = unionOf(isLost ? lostCopies : [...lostCopies, ...verdict.lost]);
   const needsRepair = hasLoss(verdict) || healable.length > 0 || [...copies.values()].some((copy) => copy.isInLimbo);
   return { ledgerId, metadata, use, verdict, healable, isLost, needsRepair };
+}
+
+/** Warns of journals with the last copy of an entry, because a start would turn healable damage into a loss. */
+function noteLastCopies({ ledgerId, use }: JudgedLedger, bookies: readonly StoredBookie[]): void {
+  if (use === undefined) return;
+  const copies = bookies.flatMap((bookie) => bookie.copies.get(ledgerId) ?? []);
+  const served = unionOf(copies.flatMap(({ intact, onlyInJournal }) => without(intact, onlyInJournal)));
+  for (const bookie of bookies) {
+    if (without(bookie.copies.get(ledgerId)?.onlyInJournal ?? [], served).length === 0) continue;
+    const problem = "only the journal still has some entries, and a start deletes them. Repair the directory first";
+    bookie.problems.set(JOURNAL_FOLDER, problem);
+  }
 }
 
 function noteDamagedLogs({ ledgerId, use, healable, verdict }: JudgedLedger, bookies: readonly StoredBookie[]): void {
