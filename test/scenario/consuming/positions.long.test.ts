@@ -1,4 +1,4 @@
-import { MessageId, PulsarClient } from "@pulsewire/client";
+import { autoConsumeSchema, MessageId, PulsarClient, stringSchema } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, it, onTestFinished } from "vitest";
@@ -44,6 +44,23 @@ it("learns the entry at `latest`, so that another cluster's older messages are n
   const first = reader.position;
   await expect.poll(() => reader.position).not.toBe(first);
   expect(await read(west.client, { startPosition: reader.position })).toEqual(["replaced", ..."xyz"]);
+});
+
+it("lets the first typed consumer of an empty topic subscribe while a reader checks its position", async () => {
+  await using east = await startTestCluster();
+  await send(east.client, "a");
+  const reader = await east.client.createReader({ topic, startMessageId: earliest });
+  await reader.readNext();
+  await using west = await startTestCluster();
+  await west.admin.topics.create(topic);
+  const endOfCheck = west.cluster.faults.commands.hold("CLOSE_CONSUMER", { count: 1 });
+  const reading = read(west.client, { startPosition: reader.position, schema: autoConsumeSchema() });
+  await endOfCheck.arrived();
+  await using service = new PulsarClient({ serviceUrl: west.cluster.serviceUrl });
+  await service.subscribe({ topic, subscription: "s", schema: stringSchema() });
+  endOfCheck.release();
+  expect(await reading).toEqual(["replaced"]);
+  expect((await west.admin.schemas.get(topic)).type).toBe("STRING");
 });
 
 it("applies no acknowledgement or seek to a server that has restarted without its data", async () => {

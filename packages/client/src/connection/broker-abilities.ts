@@ -1,3 +1,4 @@
+import { type Schema, SchemaType } from "@pulsewire/protocol";
 import type { Connection } from "./connection.ts";
 
 /** The protocol version of Pulsar 3.0. Pulsar 2.10 and 2.11 both report 19. */
@@ -27,9 +28,14 @@ export function canAskWithoutCreating({ handshake }: Connection): boolean {
   return !isProxy && handshake.featureFlags?.supportsGetPartitionedMetadataWithoutAutoCreation === true;
 }
 
-/** Returns whether a consumer can announce that it reads any schema. */
-export function knowsAutoConsume({ handshake }: Connection): boolean {
-  return (handshake?.protocolVersion ?? 0) >= AUTO_CONSUME_SINCE;
+/**
+ * Returns the schema with which a consumer announces that it reads any, if the broker knows it. A consumer without a
+ * schema makes the broker refuse the first typed consumer of an empty topic.
+ */
+export function anySchema({ handshake }: Connection): Schema | undefined {
+  return (handshake?.protocolVersion ?? 0) >= AUTO_CONSUME_SINCE
+    ? { name: "", schemaData: new Uint8Array(0), type: SchemaType.AutoConsume }
+    : undefined;
 }
 
 /** Returns whether a broker stores the acknowledged part of a batch by default. Pulsar up to 4.0 does not. */

@@ -1,6 +1,6 @@
 import { type CommandMessage, TopicName } from "@pulsewire/protocol";
 import type { DataKey } from "@pulsewire/runtime";
-import { isPulsar2, knowsAutoConsume, storesBatchIndexes } from "../../connection/broker-abilities.ts";
+import { anySchema, isPulsar2, storesBatchIndexes } from "../../connection/broker-abilities.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ConsumerHandler, Detachment } from "../../connection/handlers.ts";
 import { Attachment } from "../../context/attachment.ts";
@@ -568,7 +568,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
         consumerEpoch: this.redelivery.epoch,
         offer,
         resumesCompacted: this.#gaps?.resumesCompacted,
-        knowsAutoConsume: knowsAutoConsume(connection),
+        anySchema: anySchema(connection),
         ...(options.durable ? { initialPosition } : this.#place.subscribeFields()),
       }),
     );

@@ -4,7 +4,7 @@ import {
   CommandSubscribeSubType,
   KeySharedMode,
   type MessageIdData,
-  SchemaType,
+  type Schema,
 } from "@pulsewire/protocol";
 import type { PulsarErrorCode } from "../../../errors/errors.ts";
 import { type SchemaInfo, schemaMessage } from "../../../schema/schema-info.ts";
@@ -18,8 +18,8 @@ export interface SubscribeArguments {
   readonly consumerName: string;
   readonly requestId: number;
   readonly consumerEpoch: number;
-  /** Whether the broker knows the schema type `AutoConsume`. */
-  readonly knowsAutoConsume: boolean;
+  /** What a typed consumer announces if it has no `offer`. */
+  readonly anySchema: Schema | undefined;
   /** The definition that the broker checks or registers. */
   readonly offer: SchemaInfo | undefined;
   /** The start position of a non-durable subscription. */
@@ -34,8 +34,7 @@ export interface SubscribeArguments {
 
 /** Returns the body of SUBSCRIBE. */
 export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArguments): CommandSubscribe {
-  // A consumer without any schema would keep others from registering the topic's first one.
-  const readsAny = a.knowsAutoConsume && a.offer === undefined && (o.schema?.readerFor ?? o.schema?.info) !== undefined;
+  const readsAny = a.offer === undefined && (o.schema?.readerFor ?? o.schema?.info) !== undefined;
   return {
     topic: a.topic,
     subscription: a.subscription,
@@ -57,9 +56,7 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
     keySharedMeta: keySharedMeta(o),
     subscriptionProperties: pairs(o.subscriptionProperties),
     consumerEpoch: a.consumerEpoch,
-    schema: readsAny
-      ? { name: "", schemaData: new Uint8Array(0), type: SchemaType.AutoConsume }
-      : schemaMessage(a.offer),
+    schema: readsAny ? a.anySchema : schemaMessage(a.offer),
   };
 }
 

@@ -5,6 +5,7 @@ import {
   EARLIEST,
 } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
+import { anySchema } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ConsumerHandler } from "../../../connection/handlers.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
@@ -73,6 +74,7 @@ export class RawSubscription implements EntryConsumer {
           requestId,
           durable,
           readCompacted: options.readCompacted,
+          schema: anySchema(connection),
           // Brokers limit the rate of attempts for each name.
           consumerName: types.length > 1 ? `${subscription}-${requestId}` : undefined,
           forceTopicCreation: options.createsTopic ?? false,
