@@ -41,6 +41,12 @@ describe("a stall", () => {
     expect(lines).toHaveLength(10);
   });
 
+  it.each([0, 5000])("of many partitions gets three lines if it is reported after %i ms", (ageMs) => {
+    const { lines, stalls } = start();
+    for (let i = 0; i < 8; i++) stalls.report({}, { ...OUTAGE, topic: `t-partition-${i}`, ageMs });
+    expect(lines).toEqual([0, 1, 2].map((i) => `error t-partition-${i}: s pauses`));
+  });
+
   it.each(["outage", "disconnected", "slowHandler", "failingKey", "paused"] as const)(
     "of the kind %s logs each start and end after 5 s, however it ends",
     async (kind) => {

@@ -208,9 +208,7 @@ export class Stalls {
       this.#quotas.set(kind, quota);
     }
     group.hasQuota = quota.left-- > 0;
-    if (!group.hasQuota || group.isLogged) return false;
-    this.#log.writeAlways(line);
-    return true;
+    return group.hasQuota && !group.isLogged && this.#log.write(line, true);
   }
 
   #end(owner: object, resumes: boolean): void {
@@ -235,7 +233,7 @@ export class Stalls {
     const line = lineOf("ended", stall, `${name} has ended after ${this.#age(group.sinceMs)}${result}`);
     // A producer that has become idle or was closed no longer waits for its broker, which deserves no warning.
     if (group.hasQuota)
-      this.#log.writeAlways(!resumes && KINDS[stall.kind].isOfBroker ? { ...line, level: "info" } : line);
+      this.#log.write(!resumes && KINDS[stall.kind].isOfBroker ? { ...line, level: "info" } : line, true);
     else if (group.hasQuota === false || (resumes && level !== "info")) this.#log.write(line);
   }
 
@@ -263,7 +261,7 @@ export class Stalls {
       const more = others.length > 0 ? `, like ${others.length} more` : "";
       this.#remindIn(Math.min(delayMs * REMINDER_MS.factor, REMINDER_MS.max), group);
       const text = `still waiting after ${this.#age(first.sinceMs)}${more}: ${first.stall.reason}`;
-      this.#log[group.hasQuota ? "writeAlways" : "write"](lineOf("lasts", first.stall, text));
+      this.#log.write(lineOf("lasts", first.stall, text), group.hasQuota);
     };
     this.after(delayMs, group, remind);
   }

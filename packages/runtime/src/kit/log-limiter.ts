@@ -51,8 +51,11 @@ export class LogLimiter {
     this.#logger = logger;
   }
 
-  /** Logs a line or counts it. Returns whether it was logged. */
-  write(line: LogLine): boolean {
+  /**
+   * Logs a line or counts it. Returns whether it was logged.
+   * @param isOwed Whether to log it even beyond the burst, because the caller has a limit of its own.
+   */
+  write(line: LogLine, isOwed?: boolean): boolean {
     const nowMs = this.#clock.monotonicMs();
     const series = this.#seriesOf(line.series, nowMs);
     const { variants, omitted, latestMs } = series;
@@ -61,17 +64,12 @@ export class LogLimiter {
     const known = variants.size;
     if (known < VARIANTS_MAX) variants.add(withoutIds(line.variant));
     if (series.used + 1 <= line.burst) series.used++;
-    else if (variants.size === known) {
+    else if (variants.size === known && !isOwed) {
       this.#omit(series, line);
       return false;
     }
-    this.writeAlways(line);
-    return true;
-  }
-
-  /** Logs a line whose caller has a limit of its own. */
-  writeAlways(line: LogLine): void {
     this.#log(line, `${line.text}${line.error?.details ?? ""}`);
+    return true;
   }
 
   /** Logs the pending counts now. */
