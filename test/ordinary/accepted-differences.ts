@@ -29,6 +29,9 @@ const V1 = "0.1.0+ef05bc8";
 const V2 = "0.2.0";
 const READERS = ["reader", "table"] as const;
 const STALL = /has no connection|does not confirm sent messages|has ended after|cannot check for new/;
+/** The start or the end of a disconnection, with its topic and its producer or subscription. */
+const DISCONNECTION =
+  /^(\S+?)(?:-partition-\d+)?: (?:(the producer|subscription \S+) has no connection|the disconnection has ended .*?, and (.+) resumes)/;
 
 export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
   {
@@ -215,6 +218,20 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     },
   },
   {
+    name: "each disconnection",
+    reason:
+      "This release only counts disconnections after the third. Today's client names the start and the end for each " +
+      "topic and subscription, as Java warns for each producer and consumer that cannot reconnect.",
+    against: [V2],
+    allows({ plan, baseline, candidate }) {
+      const before = disconnectionsOf(baseline);
+      let warnings = 0;
+      for (const [subject, lines] of disconnectionsOf(candidate))
+        warnings += Math.max(0, Math.min(lines, cutsOf(plan)) - (before.get(subject) ?? 0));
+      return { warnings };
+    },
+  },
+  {
     name: "outlasted subscribe rate",
     reason:
       "A subscribe rate ends the consumers and readers of these releases. One that waits and resumes asks for more.",
@@ -308,6 +325,16 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 
 function logged({ warnings }: Observations, pattern: RegExp): number {
   return count(warnings, (text) => pattern.test(text));
+}
+
+/** Counts the lines about starts, and those about ends, for each topic and its producer or subscription. */
+function disconnectionsOf({ warnings }: Observations): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const text of warnings) {
+    const subject = DISCONNECTION.exec(text)?.slice(1).join();
+    if (subject !== undefined) counts.set(subject, (counts.get(subject) ?? 0) + 1);
+  }
+  return counts;
 }
 
 /** Returns the number of temporary subscriptions for the subscriptions whose names start with a text. */
