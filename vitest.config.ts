@@ -108,7 +108,7 @@ const SUITES: TestUserConfig = {
     project("leaks", "leaks/*", { globalSetup: BUNDLED_CLI }),
     project("interop", "interop/*", { globalSetup: BUNDLED_CLI }),
     project("versions", "interop/versions/*"),
-    project("contract", "contract/versions/*", { maxConcurrency: 16, testTimeout: 150_000 }),
+    project("contract", "contract/versions/*", { maxConcurrency: 16, testTimeout: 240_000 }),
     project("frameworks", "interop/frameworks/*"),
     project("profiles", "interop/profiles/*"),
     project("beside-java", "interop/beside-java/*", { fileParallelism: false }),

@@ -106,9 +106,13 @@ export class Scene implements AsyncDisposable {
   }
 
   async until(condition: () => boolean | Promise<boolean>): Promise<void> {
-    const endMs = Date.now() + PATIENCE_MS;
+    let endMs = 0;
+    let seen = -1;
     while (!(await condition())) {
       const state = { attempts: this.attempts.slice(0, 30).map(({ text }) => text), error: this.errors.at(-1) };
+      // The turns of an outage are up to 15 s apart, so the first attempts count as progress.
+      if (state.attempts.length > seen) endMs = Date.now() + PATIENCE_MS;
+      seen = state.attempts.length;
       if (Date.now() > endMs) throw new Error(`${condition} stays false on ${this.topic}: ${JSON.stringify(state)}`);
       await this.#broker.pause();
     }
