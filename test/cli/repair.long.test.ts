@@ -184,6 +184,21 @@ describe("check and repair", () => {
     expect(fingerprint(data)).toBe(before);
   });
 
+  it("are not needed after a start that was refused for swapped folders", async () => {
+    await store(2);
+    const swap = () => {
+      renameSync(fileOf(0, ""), join(root, "aside"));
+      renameSync(fileOf(1, ""), fileOf(0, ""));
+      renameSync(join(root, "aside"), fileOf(1, ""));
+    };
+    swap();
+    const before = fingerprint(data);
+    await expect(start(2)).rejects.toThrow("bookies/0 belongs to bookie 127.0.0.1:3182");
+    expect(fingerprint(data)).toBe(before);
+    swap();
+    expect(await read(2)).toEqual(TEXTS);
+  });
+
   it("say that a loss can abort a transaction", async () => {
     {
       await using server = await start(1, data, { transactionCoordinatorEnabled: true });

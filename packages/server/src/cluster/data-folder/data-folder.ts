@@ -5,6 +5,7 @@ import type { DiskLedgerStorage } from "../../bookkeeper/bookie/disk/disk-ledger
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { LEDGER_ID_KEY } from "../../bookkeeper/client/ledger-metadata-store.ts";
+import { bookieNodeId } from "../../bookkeeper/wire/bookie-id.ts";
 import { isContent } from "../../folder-content.ts";
 import { type DiskMetadata, openDiskMetadata } from "../../metadata/disk-metadata-store.ts";
 import { checkLevelLogs } from "../../metadata/level-log-check.ts";
@@ -312,14 +313,16 @@ async function placesOf(disk: Disk, stored: StoredPlaces, { path, bookies }: Dat
   return places.sort((a, b) => a - b);
 }
 
-/** Rejects if the metadata is damaged or old, or if no bookie's folder belongs to it. Changes nothing. */
+/** Rejects if the metadata is damaged or old, or if no folder belongs to it and to its own bookie. Changes nothing. */
 async function checkMetadata({ path }: DataFolderOptions, end: MetadataEnd, places: readonly number[]): Promise<void> {
   const metadata = await previewMetadata(`${path}/${METADATA_FOLDER}`);
   if (metadata === undefined) return;
   end.verify(metadata);
   const instance = new TextDecoder().decode(metadata.value(INSTANCE_KEY));
-  const folders = places.map((place) => `${path}/bookies/${place}`);
-  const checks = folders.map((folder) => isClaimed(createReadOnlyDisk(folder), COOKIE_FILE, { instance }, folder));
+  const checks = places.map((place) => {
+    const folder = `${path}/bookies/${place}`;
+    return isClaimed(createReadOnlyDisk(folder), COOKIE_FILE, { instance, bookie: bookieNodeId(place) }, folder);
+  });
   await Promise.any(checks).catch(() => checks[0]);
 }
 
