@@ -285,6 +285,13 @@ it.each([
   ["z.custom", z.object, z.custom(Boolean).transform(inCents)],
   ["z.unknown with a fallback", z.object, z.unknown().transform(inCents).catch(0)],
   ["zod 3's any", z3.object, z3.any().transform(inCents)],
+  ["z.preprocess", z.object, z.preprocess(inCents, z.any())],
+  ["zod 3's preprocess", z3.object, z3.preprocess(inCents, z3.any())],
+  ["z.transform", z.object, z.transform(inCents)],
+  ["an overwrite", z.object, z.any().overwrite(inCents)],
+  ["an overwrite of a union", z.object, z.union([z.string(), z.any()]).overwrite(inCents)],
+  ["the second half of a pipe", z.object, z.any().pipe(z.preprocess(inCents, z.any()))],
+  ["valibot's lazy", v.object, v.lazy((_input) => v.pipe(v.any(), v.transform(inCents)))],
   ["valibot's unknown", v.object, v.pipe(v.unknown(), v.transform(inCents))],
   ["arktype's unknown", type, type("unknown").pipe(inCents)],
 ])("applies a transform of %s once although it changes its argument", (_, object, a) => {
@@ -292,4 +299,19 @@ it.each([
   expect(field.decode(field.encode({ a: { n: 1 } }))).toEqual({ a: { n: 100 } });
   const whole = jsonSchema(a);
   expect(whole.decode(whole.encode({ n: 1 }))).toEqual({ n: 100 });
+});
+
+it.each([
+  ["an overwrite", z.looseObject({}).overwrite((value) => ({ a: inCents(value.a) }))],
+  ["zod's pipe", z.object({ a: z.any() }).pipe(z.object({ a: z.any().transform(inCents) }))],
+  ["valibot's pipe", v.pipe(v.any(), v.object({ a: v.pipe(v.any(), v.transform(inCents)) }))],
+  ["arktype's to", type("unknown").to({ a: type("unknown").pipe(inCents) })],
+])("applies a transform once although it changes a field within %s", (_, validator) => {
+  const schema = jsonSchema(validator);
+  expect(schema.decode(schema.encode({ a: { n: 1 } }))).toEqual({ a: { n: 100 } });
+});
+
+it("applies an overwrite once although it changes its date", () => {
+  const schema = jsonSchema(z.object({ at: z.date().overwrite((at) => new Date(at.setUTCDate(at.getUTCDate() + 1))) }));
+  expect(schema.decode(schema.encode({ at: new Date("2026-01-01") }))).toEqual({ at: new Date("2026-01-02") });
 });

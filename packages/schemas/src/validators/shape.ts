@@ -76,7 +76,7 @@ export interface HiddenShape {
   readonly kind: "hidden";
   /** What the validator declares all the same, such as the schema behind `z.preprocess`. */
   readonly declared?: Shape | undefined;
-  /** Whether the validator is known to pass the value to a transform. */
+  /** Whether the validator can pass the value to a transform. */
   readonly transforms?: boolean | undefined;
 }
 

@@ -12,10 +12,13 @@ import { alternativesOf, isEmpty, shapesIn, shapesUnder } from "./alternatives.t
 import type { PayloadOrigin } from "./payload.ts";
 import { type Choice, INPUT, nameOf, type Pass, type PayloadValue, payloadValue, placeOf } from "./payload-value.ts";
 import { type SameInput, sameInput } from "./same-input.ts";
-import type { Shape, UnionShape } from "./shape.ts";
+import type { Shape } from "./shape.ts";
 import { type ShapedText, shapedText } from "./shaped-text.ts";
 import { issuesError, pathOf, validate } from "./standard-validator.ts";
 import type { ValidatedReader } from "./validated-reader.ts";
+
+/** The kinds of shapes whose values a transform can change in place. */
+const MUTABLE = /date|bytes|any|hidden|object|array|set|map/;
 
 /** Writes the values of a validator as JSON, which lacks dates, bigints, bytes, sets, maps and `undefined`. */
 export class ValidatedWriter {
@@ -42,14 +45,11 @@ export class ValidatedWriter {
     this.#origin = origin;
     this.#isSame = shapes.some((shape) => "mark" in shape) ? sameInput(reader.shape) : undefined;
     // Only arktype passes the application's own objects and arrays to a transform. The others pass copies of them.
-    const shared =
-      reader.validator["~standard"].vendor === "arktype"
-        ? /date|bytes|any|hidden|object|array/
-        : /date|bytes|any|hidden/;
+    const shared = reader.validator["~standard"].vendor === "arktype" ? MUTABLE : /date|bytes|any|hidden/;
     this.#canChangeInput = shapes.some((shape) =>
       shape.kind === "hidden"
-        ? shape.transforms || shapesIn(shape).some(({ kind }) => /object|array/.test(kind))
-        : (shape as UnionShape).mark === "transform" && shapesIn(shape).some(({ kind }) => shared.test(kind)),
+        ? shape.transforms || shapesIn(shape).some((part) => part !== shape && MUTABLE.test(part.kind))
+        : "mark" in shape && shapesIn(shape).some(({ kind }) => shared.test(kind)),
     );
     this.#toValue = payloadValue(reader.shape);
     this.#isDerived = isDerived;

@@ -122,7 +122,7 @@ export function checked(shape: Shape): Shape {
 
 /** Marks a shape without copying it, because a definition names each record once. A hidden shape stays hidden. */
 export function marked(shape: Shape, mark: UnionShape["mark"] = "transform", before?: StandardValidator): Shape {
-  if (showsNothing(shape)) return mark === "transform" ? TRANSFORMED : shape;
+  if (showsNothing(shape)) return TRANSFORMED;
   return shape === ANY ? shape : { kind: "union", members: [shape], mark, before };
 }
 

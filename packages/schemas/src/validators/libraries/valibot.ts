@@ -96,7 +96,7 @@ function shapeOf(node: Valibot, read: (part: Valibot) => Shape): Shape {
       return without(read(node.wrapped), [NULL, UNDEFINED]);
     case "lazy":
       // A getter with a parameter chooses the schema by the value.
-      return node.getter.length > 0 ? HIDDEN : read(node.getter());
+      return node.getter.length > 0 ? marked(HIDDEN) : read(node.getter());
     case "instance":
       return instanceOf(node.class);
     default:

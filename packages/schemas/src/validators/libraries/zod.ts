@@ -54,11 +54,14 @@ interface Definition extends Record<Part, Zod>, Partial<Record<"element" | "rest
 }
 
 export function readZod(node: Zod, read: (part: Zod) => Shape): Shape {
+  const checks = (definitionOf(node).checks ?? []).map((check) => check._zod?.def ?? check);
+  const shape = shapeOf(node, checks, read);
+  return checks.some(({ kind, check = kind }) => /overwrite|trim|Case/.test(check!)) ? marked(shape, "hidden") : shape;
+}
+
+function shapeOf(node: Zod, checks: Definition[], read: (part: Zod) => Shape): Shape {
   const def = definitionOf(node);
   const type = typeOf(node);
-  const checks = (def.checks ?? []).map((check) => check._zod?.def ?? check);
-  if (type === "string" && checks.some(({ kind, check = kind }) => /overwrite|trim|Case/.test(check!)))
-    return marked(named(type, def.coerce), "hidden");
   switch (type) {
     case "number":
       return numeric([def, ...checks].map(ruleOf), def.coerce);
@@ -102,6 +105,8 @@ export function readZod(node: Zod, read: (part: Zod) => Shape): Shape {
       return read(def.getter());
     case "custom":
       return node._zod?.parent ? read(node._zod.parent) : instanceOf(node._zod?.bag.Class);
+    case "transform":
+      return marked(HIDDEN);
     case "any":
     case "unknown":
       return checks.length > 0 ? HIDDEN : ANY;
