@@ -8,6 +8,7 @@ const client = new PulsarClient({ serviceUrl: process.env.PULSAR_URL ?? "pulsar:
 // A second process waits here until the connection of the first has ended.
 await db.query("SELECT pg_advisory_lock(hashtext('totals'))");
 const { rows } = await db.query<{ position: string }>("SELECT position FROM totals_position");
+if (rows.length !== 1) throw new Error("The table totals_position needs exactly one row");
 
 const reader = await client.createReader({
   topic: orders,
@@ -15,7 +16,8 @@ const reader = await client.createReader({
   startMessageId: MessageId.earliest, // Applies if nothing is stored.
   onGap(gap) {
     console.error(gap.message);
-    if (!process.argv.includes("--accept-gaps")) process.exit(1); // The totals could be wrong from here on.
+    // The totals could be wrong from here on. A replaced topic is read from its start, so its events could count twice.
+    if (gap.reason === "replaced" || !process.argv.includes("--accept-gaps")) process.exit(1);
   },
 });
 

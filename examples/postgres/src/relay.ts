@@ -10,7 +10,7 @@ const client = new PulsarClient({ serviceUrl: process.env.PULSAR_URL ?? "pulsar:
 const producer = await client.createProducer({ topic: orders, producerName: "outbox", accessMode: "WaitForExclusive" });
 
 const behind = await db.query("SELECT FROM outbox_counter WHERE id < $1", [producer.lastSequenceId]);
-if (behind.rowCount) throw new Error(`Raise the outbox's ids above ${producer.lastSequenceId}, which was already sent`);
+if (behind.rowCount) throw new Error(`Raise outbox_counter to ${producer.lastSequenceId}, the last id that was sent`);
 
 for (;;) {
   const { rows } = await db.query<{ id: string; event: Order }>("SELECT id, event FROM outbox ORDER BY id LIMIT 100");

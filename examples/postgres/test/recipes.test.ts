@@ -37,8 +37,11 @@ async function prepare(context: TestContext) {
   }
 
   /** Runs a program until it exits. */
-  const run = (program: string) =>
-    promisify(execFile)(process.execPath, ["--import", "tsx", `src/${program}.ts`], { env, signal: context.signal });
+  const run = (program: string, ...flags: string[]) =>
+    promisify(execFile)(process.execPath, ["--import", "tsx", `src/${program}.ts`, ...flags], {
+      env,
+      signal: context.signal,
+    });
 
   async function until(condition: string) {
     while (!(await db.query(`SELECT ${condition} AS met`)).rows[0].met)
@@ -113,7 +116,7 @@ test("the relay keeps an event whose id was sent before a restore", LIMIT, async
   await earlier.close();
   await addToOutbox(db, { customer: "after", amount: 2 });
 
-  await assert.rejects(run("relay"), /ids above 5000/);
+  await assert.rejects(run("relay"), /outbox_counter to 5000/);
   assert.equal((await db.query("SELECT FROM outbox")).rowCount, 1);
 });
 
@@ -141,3 +144,58 @@ test(
     await until("(SELECT sum(amount) FROM totals) = 101");
   },
 );
+
+test("a projection continues after its topic was unloaded while it was away", LIMIT, async (context) => {
+  const { t, start, until } = await prepare(context);
+  const relay = await t.client.createProducer({ topic: orders, producerName: "outbox" });
+  await db.query("DELETE FROM totals; UPDATE totals_position SET position = ''");
+  const kill = start("projection");
+  await relay.send({ customer: "c-0", amount: 1 });
+  await until("EXISTS (SELECT FROM totals)");
+  await kill();
+
+  await t.admin.topics.unload(orders.name);
+  for (let i = 0; i < 7; i++) await relay.send({ customer: `c-${i}`, amount: 10 });
+  start("projection");
+  await until("(SELECT sum(amount) FROM totals) = 71");
+});
+
+test("the outbox rejects an event whose JSON is invalid", async () => {
+  class Purchase {
+    customer = "c-0";
+    get amount() {
+      return 1;
+    }
+  }
+  await assert.rejects(addToOutbox(db, new Purchase()), /amount/);
+});
+
+test("a projection accepts no gap to another cluster, where its events would count again", LIMIT, async (context) => {
+  const [first, second] = [await prepare(context), await prepare(context)];
+  for (const { t } of [first, second]) {
+    const relay = await t.client.createProducer({ topic: orders, producerName: "outbox" });
+    await relay.send({ customer: "c-0", amount: 1 });
+  }
+  await db.query("DELETE FROM totals; UPDATE totals_position SET position = ''");
+  const kill = first.start("projection");
+  await first.until("EXISTS (SELECT FROM totals)");
+  await kill();
+
+  await assert.rejects(second.run("projection", "--accept-gaps"), { code: 1 });
+  assert.deepEqual((await db.query("SELECT amount::int FROM totals")).rows, [{ amount: 1 }]);
+});
+
+test("the setup gives an existing topic its policies", LIMIT, async (context) => {
+  const { t, run } = await prepare(context);
+  await t.admin.topics.setPolicy(orders.name, "deduplicationEnabled", false);
+  await run("setup");
+  assert.equal(await t.admin.topics.getPolicy(orders.name, "deduplicationEnabled"), true);
+});
+
+test("both recipes stop if their row is missing", LIMIT, async (context) => {
+  const { run } = await prepare(context);
+  await db.query("TRUNCATE outbox_counter, totals_position");
+  context.after(() => db.query("INSERT INTO outbox_counter VALUES (0); INSERT INTO totals_position VALUES ('')"));
+  await assert.rejects(addToOutbox(db, { customer: "c-0", amount: 1 }), /outbox_counter needs exactly one row/);
+  await assert.rejects(run("projection"), /totals_position needs exactly one row/);
+});
