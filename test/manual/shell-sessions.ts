@@ -45,7 +45,7 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
       "pulsewire send fruit '7 pears'",
       "pulsewire send fruit '9 plums'",
       "stop",
-      "LC_ALL=C sed -i 's/7 pears/8 pears/' data/bookies/*/entry-logs/*",
+      "LC_ALL=C sed -i 's/7 pears/8 pears/' data/bookies/*/{entry-logs,journal}/*",
       3,
       4,
       "pulsewire send fruit '3 figs'",
