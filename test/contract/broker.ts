@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startTestCluster, type TestClusterOptions } from "@pulsewire/server/testing";
 import { sleep } from "../interop/client/kit.ts";
@@ -30,13 +31,24 @@ export function settingsOf({ hasTransactions }: SetUp): Record<string, boolean |
 
 export type Namespace = "default" | "deduplicated" | "manual";
 
-/** Creates a namespace with deduplication, and one without automatic topics. */
+/** Creates the namespaces that scenes share. */
 export async function createNamespaces(adminUrl: string): Promise<void> {
   const { namespaces } = new PulsarAdmin({ serviceUrl: adminUrl });
   await namespaces.create("public/deduplicated");
   await namespaces.setPolicy("public/deduplicated", "deduplication", true);
-  await namespaces.create("public/manual");
-  await namespaces.setPolicy("public/manual", "autoTopicCreation", { allowAutoTopicCreation: false });
+}
+
+/**
+ * Returns the namespace for a scene. One without automatic topics is never shared: on Pulsar 2.10, the deletion of a
+ * partitioned topic rewrites the namespace's policies, and the broker creates missing topics until it has read them again.
+ */
+export async function namespaceFor({ adminUrl }: Broker, kind: Namespace = "default"): Promise<string> {
+  if (kind !== "manual") return `public/${kind}`;
+  const name = `public/manual-${randomUUID().slice(0, 8)}`;
+  const { namespaces } = new PulsarAdmin({ serviceUrl: adminUrl });
+  await namespaces.create(name);
+  await namespaces.setPolicy(name, "autoTopicCreation", { allowAutoTopicCreation: false });
+  return name;
 }
 
 export async function startOurBroker(setUp: SetUp, clock: TestClusterOptions["clock"] = "real"): Promise<Broker> {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { limitsOf } from "../interop/client/broker-limits.ts";
 import { forSuite } from "../suite.ts";
-import { type Broker, type SetUp, startOurBroker } from "./broker.ts";
+import { type Broker, namespaceFor, type SetUp, startOurBroker } from "./broker.ts";
 import { DIFFERENCES, type Way } from "./differences.ts";
 import { compat } from "./drivers/compat.ts";
 import { listener, receive, run, runBatches, rxjs } from "./drivers/consumer.ts";
@@ -48,7 +48,7 @@ function caseOf<Given>(way: string, scenario: Scenario<Given>, driver: Driver, g
   const isSlow = slowWays.includes(way);
   const needsOurServer = way === "JSON WebSocket" && faultOfPulsarsWebSocket !== undefined;
   const play = async (broker: Broker): Promise<void> => {
-    await using scene = new Scene(broker, driver, namespace);
+    await using scene = new Scene(broker, driver, await namespaceFor(broker, namespace));
     await scene.create("", partitions);
     await scenario.play(scene, given);
     const attempts = scene.attempts.length;

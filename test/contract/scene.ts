@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { defineTopic, type Message, type ProducerMessage } from "@pulsewire/client";
 import { PulsarAdmin, type SubscriptionStats } from "@pulsewire/client/admin";
 import { expect } from "vitest";
-import type { Broker, Namespace } from "./broker.ts";
+import type { Broker } from "./broker.ts";
 import { type Driver, type Job, SUBSCRIPTION, type Worker, type WorkerOptions } from "./drivers/driver.ts";
 import { TwinClient } from "./drivers/twin-client.ts";
 
@@ -32,10 +32,10 @@ export class Scene implements AsyncDisposable {
   readonly #topics = new Map<string, number>();
   readonly #report = (error: unknown): void => void this.errors.push(String(error));
 
-  constructor(broker: Broker, driver: Driver, namespace: Namespace = "default") {
+  constructor(broker: Broker, driver: Driver, namespace: string) {
     this.#broker = broker;
     this.#driver = driver;
-    this.topic = `persistent://public/${namespace}/t${randomUUID().slice(0, 8)}`;
+    this.topic = `persistent://${namespace}/t${randomUUID().slice(0, 8)}`;
     this.admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
     this.client = this.connect();
   }
