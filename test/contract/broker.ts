@@ -39,8 +39,8 @@ export async function createNamespaces(adminUrl: string): Promise<void> {
 }
 
 /**
- * Returns the namespace for a scene. One without automatic topics is never shared: on Pulsar 2.10, the deletion of a
- * partitioned topic rewrites the namespace's policies, and the broker creates missing topics until it has read them again.
+ * Returns the namespace for a scene. Each "manual" scene gets a new one without automatic topics, because Pulsar 2.10
+ * briefly ignores that policy in the whole namespace when a partitioned topic is deleted.
  */
 export async function namespaceFor({ adminUrl }: Broker, kind: Namespace = "default"): Promise<string> {
   if (kind !== "manual") return `public/${kind}`;
