@@ -1,16 +1,23 @@
 import { isFake } from "./microtask.ts";
 
+/** In Node.js, a body in memory ends within a few turns of the promise queue. A timer could be fake too. */
+const TURNS_MAX = 100;
+
 /**
  * Returns an explanation if a test framework has replaced a function without which the class `Response` of Node.js never
- * ends a body. Reading a body would then fill the memory. Returns `undefined` if responses work.
+ * ends a body. Reading a body would then hang or fill the memory. Returns `undefined` if responses work.
  */
 export async function brokenResponses(): Promise<string | undefined> {
-  if (!isFake(globalThis.queueMicrotask)) return undefined;
+  // A native class does not use the global function, and Firefox's needs more than promises to end a body.
+  if (!isFake(globalThis.queueMicrotask) || /\[native code\]\s*}$/.test(String(Response))) return undefined;
   // Try it, because Jest replaces the function for tests only, and responses still work there.
   const reader = (new Response("x").body as ReadableStream<Uint8Array>).getReader();
   await reader.read();
-  const { done } = await reader.read();
-  if (done) return undefined;
+  // Node 20 repeats the body, and Node 26 never answers the second read.
+  const second = reader.read();
+  for (let turn = 0; turn < TURNS_MAX; turn++) {
+    if ((await Promise.race([second, undefined]))?.done) return undefined;
+  }
   await reader.cancel();
   return (
     "HTTP does not work in Node.js while queueMicrotask is fake; " +

@@ -1,0 +1,36 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { brokenResponses } from "./fake-microtasks.ts";
+
+afterEach(() => void vi.unstubAllGlobals());
+
+function fakeBody(pull) {
+  const start = (controller) => controller.enqueue(Uint8Array.of(1));
+  const body = new ReadableStream({ start, pull });
+  vi.stubGlobal("queueMicrotask", vi.fn());
+  vi.stubGlobal(
+    "Response",
+    class {
+      body = body;
+    },
+  );
+}
+
+it.each([
+  ["repeats", (controller) => controller.enqueue(Uint8Array.of(1))],
+  ["stalls", () => undefined],
+])("explains a body that %s while queueMicrotask is fake", async (_, pull) => {
+  fakeBody(pull);
+  expect(await brokenResponses()).toContain('remove "queueMicrotask"');
+});
+
+it("accepts a fake queueMicrotask if a body still ends", async () => {
+  fakeBody((controller) => controller.close());
+  expect(await brokenResponses()).toBeUndefined();
+});
+
+it("does not judge the bodies of a browser", async () => {
+  fakeBody(() => undefined);
+  // A bound function prints as native code.
+  vi.stubGlobal("Response", Response.bind());
+  expect(await brokenResponses()).toBeUndefined();
+});
