@@ -140,12 +140,14 @@ function partOf(namespace: Resource, bundle: string | undefined): Resource {
 
 /** Asks until the user answers with yes or no. Rejects with a `UsageError` at the end of the input. */
 async function confirm(question: string): Promise<boolean> {
-  const lines = createInterface({ input: process.stdin, output: process.stderr, prompt: `${question} (Y or N) ` });
+  const prompt = `${question} (Y or N) `;
+  // Piped input can end while lines still wait. Newer versions of Node then throw from `lines.prompt()`.
+  const lines = createInterface({ input: process.stdin, terminal: false });
   try {
-    lines.prompt();
+    process.stderr.write(prompt);
     for await (const line of lines) {
       if (/^(y|yes|n|no)$/i.test(line.trim())) return /y/i.test(line);
-      lines.prompt();
+      process.stderr.write(prompt);
     }
   } finally {
     lines.close();
