@@ -220,7 +220,15 @@ export function restorer(root: Shape, reveals: boolean): Restore {
   }
 
   const step = stepOf(root);
-  return (json, payload) => step(json, { payload, path: [], cost: 0, choices: undefined });
+  return (json, payload) => {
+    try {
+      return step(json, { payload, path: [], cost: 0, choices: undefined });
+    } catch (cause) {
+      // Each level of a union takes several calls, so the stack can end before `DEPTH_MAX`.
+      if (!(cause instanceof RangeError && cause.message.includes("call stack"))) throw cause;
+      throw new LimitError("the value is too many levels deep for the call stack", { cause });
+    }
+  };
 }
 
 function scalar({ kind, values, coerces, subclass }: ScalarShape): Step {
