@@ -1,3 +1,4 @@
+import buffer from "node:buffer";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "vitest";
@@ -181,7 +182,7 @@ export function testPeers(): void {
   const peers = [...versionsOfPeers()].filter(([name]) => runsAll || SAMPLE.includes(name));
   const files = Object.fromEntries(Object.entries(PROGRAMS).map(([peer, code]) => [fileOf(peer), code]));
   const rounds = runsAll ? Math.max(...peers.map(([, versions]) => versions.length)) : 1;
-  let newerNode: Promise<string> | undefined;
+  let node24: Promise<string> | undefined;
   for (let round = 0; round < rounds; round++) {
     const specifiers = peers.map(([name, versions]) => `${name}@${versions[round] ?? versions.at(-1)}`);
     let installed: Promise<string> | undefined;
@@ -196,8 +197,11 @@ export function testPeers(): void {
         const folder = await prepare();
         const { engines } = JSON.parse(readFileSync(join(folder, "node_modules", name, "package.json"), "utf8"));
         const needsNewerNode = /^\W*2[2-9]/.test(engines?.node ?? "");
-        if (needsNewerNode) newerNode ??= tool("node@24", "node");
-        await runProgram(name, (needsNewerNode && (await newerNode)) || process.execPath, folder);
+        // avsc before 5.7.8 cannot load without `SlowBuffer`, which Node 26 lacks.
+        const needsOlderNode = `${name}@${versions[round]}` === "avsc@5.7.0" && !("SlowBuffer" in buffer);
+        const usesNode24 = needsNewerNode || needsOlderNode;
+        if (usesNode24) node24 ??= tool("node@24", "node");
+        await runProgram(name, (usesNode24 && (await node24)) || process.execPath, folder);
       });
     }
     if (!runsAll || (round > 0 && round < rounds - 1)) continue;
