@@ -12,7 +12,7 @@ const TOPICS = isFull ? 20_000 : 2000;
 
 let server: AttackedServer;
 beforeAll(async () => {
-  server = await AttackedServer.start();
+  server = await AttackedServer.start({ settings: { maxNumPartitionsPerPartitionedTopic: TOPICS } });
 });
 afterAll(() => server[Symbol.asyncDispose]());
 
