@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import { afterEach, expect, it, vi } from "vitest";
 import { brokenResponses } from "./fake-microtasks.ts";
 
@@ -25,6 +26,16 @@ it.each([
 
 it("accepts a fake queueMicrotask if a body still ends", async () => {
   fakeBody((controller) => controller.close());
+  expect(await brokenResponses()).toBeUndefined();
+});
+
+it("accepts a body whose promises come from another context, as in Jest", async () => {
+  fakeBody((controller) => controller.close());
+  const { read } = ReadableStreamDefaultReader.prototype;
+  const Foreign = runInNewContext("Promise");
+  using _read = vi.spyOn(ReadableStreamDefaultReader.prototype, "read").mockImplementation(function () {
+    return Foreign.resolve(read.call(this));
+  });
   expect(await brokenResponses()).toBeUndefined();
 });
 

@@ -14,13 +14,15 @@ export async function brokenResponses(): Promise<string | undefined> {
   const reader = (new Response("x").body as ReadableStream<Uint8Array>).getReader();
   await reader.read();
   // Node 20 repeats the body, and Node 26 never answers the second read.
-  const second = reader.read();
-  for (let turn = 0; turn < TURNS_MAX; turn++) {
-    if ((await Promise.race([second, undefined]))?.done) return undefined;
-  }
+  const second = await Promise.race([reader.read(), passTurns()]);
+  if (second?.done) return undefined;
   await reader.cancel();
   return (
     "HTTP does not work in Node.js while queueMicrotask is fake; " +
     'remove "queueMicrotask" from the option toFake of vi.useFakeTimers(), whose default includes it in early releases of vitest 3.0'
   );
+}
+
+async function passTurns(): Promise<undefined> {
+  for (let turn = 0; turn < TURNS_MAX; turn++) await Promise.resolve();
 }
