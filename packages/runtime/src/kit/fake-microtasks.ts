@@ -8,7 +8,7 @@ const TURNS_MAX = 100;
  * ends a body. Reading a body would then hang or fill the memory. Returns `undefined` if responses work.
  */
 export async function brokenResponses(): Promise<string | undefined> {
-  // A native class does not use the global function, and Firefox's needs more than promises to end a body.
+  // A native `Response` never calls the global function. In Firefox, it would also fail the trial below.
   if (!isFake(globalThis.queueMicrotask) || /\[native code\]\s*}$/.test(String(Response))) return undefined;
   // Try it, because Jest replaces the function for tests only, and responses still work there.
   const reader = (new Response("x").body as ReadableStream<Uint8Array>).getReader();
