@@ -1,12 +1,74 @@
 import { CommandType, encodeBatch, ServerError } from "@pulsewire/protocol";
 import { deferred } from "@pulsewire/runtime";
-import { describe, expect, it } from "vitest";
+import { createNodeClientRuntime } from "@pulsewire/runtime/node";
+import { describe, expect, it, vi } from "vitest";
 import { acks, redelivered, start, type WithConsumer } from "../testing/consumer-fixture.ts";
 import { isSettled, outcome } from "../testing/fixture.ts";
 
 const SHARED = { type: "Shared", acknowledgmentGroupTimeMs: 1000 } as const;
 
 const closes = ({ broker }: WithConsumer): number => broker.of(CommandType.CLOSE_CONSUMER).length;
+
+describe("client.close()", () => {
+  /** Receives a message, and acknowledges it after a send whose receipt the broker holds back. */
+  async function startRelay(through = "producer") {
+    const f = await start(SHARED);
+    const producer = await f.client.createProducer({ topic: "out" });
+    const send = (text) => (through === "producer" ? producer.send(text) : f.client.send("out", text));
+    await send("first");
+    f.broker.autoReceipts = false;
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    f.broker.deliver({ entryId: 1, texts: ["b"] });
+    const relayed = outcome(
+      (async () => {
+        for await (const message of f.consumer) {
+          await send(message.text());
+          // The application's own async functions lie between the two calls.
+          for (let i = 0; i < 50; i++) await undefined;
+          await f.consumer.acknowledge(message);
+        }
+      })(),
+    );
+    await f.clock.advance(100);
+    return { ...f, relayed };
+  }
+
+  it.each(["producer", "client"])("accepts the acknowledgement after a pending send of the %s", async (through) => {
+    const f = await startRelay(through);
+    const closing = f.client.close();
+    await f.clock.advance(100);
+    // The manual clock has no event loop, and would call back before the application's microtasks.
+    vi.spyOn(f.clock, "soon").mockImplementation(createNodeClientRuntime().clock.soon);
+    const { producerId, sequenceId } = f.broker.of(CommandType.SEND).at(-1);
+    f.broker.connection.receipt(Number(producerId), Number(sequenceId), 1);
+    await f.clock.advance(1);
+    await closing;
+    expect([await f.relayed, acks(f)]).toEqual(["resolved", [["individual", "0"]]]);
+    expect([f.broker.of(CommandType.SEND).length, f.clock.pendingTimers]).toEqual([2, 0]);
+  });
+
+  it("closes the consumer after 3 s if the receipt does not come", async () => {
+    const f = await startRelay();
+    const closing = f.client.close();
+    await f.clock.advance(2900);
+    expect(closes(f)).toBe(0);
+    await f.clock.advance(200);
+    expect(closes(f)).toBe(1);
+    await f.clock.advance(60_000);
+    await closing;
+    expect([await f.relayed, acks(f)]).toEqual(["Timeout", []]);
+  });
+
+  it("does not wait for a received message if no send is pending", async () => {
+    const f = await start(SHARED);
+    await f.client.createProducer({ topic: "out" });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    const message = await f.consumer.receive();
+    const closing = f.client.close();
+    expect(await outcome(f.consumer.acknowledge(message))).toBe("AlreadyClosed");
+    await closing;
+  });
+});
 
 describe("consumer.close({ drain: true })", () => {
   it("waits until received messages are settled and the broker has confirmed it", async () => {

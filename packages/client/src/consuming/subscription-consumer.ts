@@ -67,8 +67,8 @@ export interface SubscriptionConsumerParts {
 
 /**
  * The state of the consumer. `draining` means that the application finishes its messages first. `finishing` means that
- * the consumer is being closed, but handlers can still acknowledge their messages. `failed` means that the broker has
- * ended it, and that the application has yet to close it.
+ * the consumer is being closed, but the application can still acknowledge its messages. `failed` means that the broker
+ * has ended it, and that the application has yet to close it.
  */
 type State =
   | { kind: "live" }
@@ -216,6 +216,11 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   /** Sends the acknowledgements that wait for their group. */
   flushAcknowledgements(): void {
     for (const partition of this.#partitions) partition.acks.flush();
+  }
+
+  /** Whether the application has received a message that it has yet to settle. */
+  get hasUnsettled(): boolean {
+    return !this.isReader && (this.#engine?.unsettled ?? 0) > 0;
   }
 
   get isReader(): boolean {
@@ -493,6 +498,17 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return observed(this.observer, "close", () => this.#closeWith(options));
   }
 
+  /**
+   * Closes the consumer, but accepts acknowledgements until `sent` resolves. A loop that awaits a send acknowledges its
+   * message next, and the closing client still stores that send.
+   */
+  closeWithClient(sent: Promise<void> | undefined): Promise<void> {
+    if (sent !== undefined && this.#state.kind === "live" && this.hasUnsettled) {
+      void this.#end(this.#context.operationTimeoutMs, false, sent);
+    }
+    return this.close();
+  }
+
   async #closeWith(options: CloseOptions | undefined): Promise<unknown> {
     const given = isStrayArgument(options, "drain") ? undefined : options;
     const drainMs = resolveDrainMs(given, this.#context.operationTimeoutMs);
@@ -552,11 +568,11 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     return this.#end(0, outcome === "drained" && !this.#hasAbandoned);
   }
 
-  /** Ends the consumer. Waits at most `finishMs` for messages that are being processed. */
-  #end(finishMs: number, drained: boolean): Promise<CloseResult> {
+  /** Ends the consumer. Waits at most `finishMs` for running handlers. Without one, waits for `sent`. */
+  #end(finishMs: number, drained: boolean, sent?: Promise<void>): Promise<CloseResult> {
     this.#stopDelivery(consumerClosed(this.subscription));
     for (const listener of this.#endListeners) listener();
-    const finished = this.handlers?.whenSettled(finishMs);
+    const finished = this.handlers?.whenSettled(finishMs) ?? sent;
     const partitions = this.#partitions.withOpening();
     const closing = this.#close(finished).then(() => ({
       drained: drained && partitions.every(({ acks }) => !acks.mayHaveLost),

@@ -35,6 +35,7 @@ import { observeClient } from "../observability/test-observer.ts";
 import { isStrayArgument } from "../options/check-options.ts";
 import { checkTls } from "../options/check-tls.ts";
 import { Warnings } from "../options/warnings.ts";
+import { beforeClosing } from "../producing/send-line.ts";
 import type { Sender } from "../producing/sender.ts";
 import type { TopicProducer } from "../producing/topic-producer.ts";
 import type { ClientHealth } from "./client-health.ts";
@@ -328,7 +329,9 @@ export class ClientCore {
     const error = new AlreadyClosedError("the client was closed in the meantime");
     for (const refuse of [...this.#refusals]) refuse(error);
     // Close consumers first, because a running message listener may still send messages.
-    await Promise.allSettled(this.#consumers().map((consumer) => consumer.close()));
+    const consumers = this.#consumers();
+    const sent = consumers.some(({ hasUnsettled }) => hasUnsettled) ? this.#whenSent() : undefined;
+    await Promise.allSettled(consumers.map((consumer) => consumer.closeWithClient(sent)));
     this.#acceptsSends = false;
     await this.#sender?.close();
     await Promise.allSettled([...this.#open].map((open) => open.close()));
@@ -338,6 +341,18 @@ export class ClientCore {
     this.context.spareBuffers?.clear();
     this.#log.flush();
     this.context.telemetry?.close();
+  }
+
+  /**
+   * Resolves once the callers of the pending sends have continued, or after a short time. Returns `undefined` if no
+   * connected producer has a pending send.
+   */
+  #whenSent(): Promise<void> | undefined {
+    const sending = this.#producers().filter((producer) => producer.isConnected && !producer.isIdle);
+    if (sending.length === 0) return undefined;
+    const { clock } = this.context.runtime;
+    const flushed = Promise.allSettled(sending.map((producer) => producer.flush()));
+    return beforeClosing(clock, flushed).then(() => new Promise<void>((resolve) => clock.soon(resolve)));
   }
 
   /** Waits for a producer or consumer that is being opened, and adds it. */
