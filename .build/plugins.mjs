@@ -20,7 +20,6 @@ export function pageStubs(names) {
 /** Replaces the module of protobufjs for floating-point numbers, which mostly serves engines without typed arrays. */
 const FLOAT = `
 const view = (bytes) => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-exports.readFloatLE = (bytes, at) => view(bytes).getFloat32(at, true);
 exports.readDoubleLE = (bytes, at) => view(bytes).getFloat64(at, true);
 exports.writeFloatLE = (value, bytes, at) => view(bytes).setFloat32(at, value, true);
 exports.writeDoubleLE = (value, bytes, at) => view(bytes).setFloat64(at, value, true);
@@ -46,6 +45,21 @@ const UNUSED_METHODS = new RegExp(
   String.raw`^(?:(?:Reader|Writer|LongBits|utf8)(?:\.prototype)?\.(?:${UNUSED}|reset)|LongBits\.prototype\.length) = (?:[\w.]+;|function .*?^};)`,
   "gms",
 );
+
+/** The types that our code never reads with protobufjs. The writer keeps them for the messages of applications. */
+const UNREAD = "(?:(?:sint|s?fixed)(?:32|64)|u?int64|float)";
+const UNREAD_METHODS = new RegExp(
+  String.raw`^(?:Reader\.prototype\.${UNREAD}|LongBits\.prototype\.zzDecode) = function .*?^};|^( +)${UNREAD}: function read_.*?^\1},?`,
+  "gms",
+);
+
+/** Returns whether a file of ours has the reader of protobufjs, and calls a method that the bundle lacks. */
+function callsUnread(file) {
+  // A colon marks a module that a plugin has made up.
+  if (!file.endsWith(".ts") || file.includes(":")) return false;
+  const text = readFileSync(file, "utf8");
+  return /ProtobufReader|\/protobufjs\.ts/.test(text) && new RegExp(String.raw`\.${UNREAD}\(\)`).test(text);
+}
 
 /** Returns `UTILITIES`. Throws if the version of protobufjs in a folder needs more. */
 function utilitiesFor(folder) {
@@ -80,7 +94,7 @@ export const smallProtobufjs = {
     setup.onLoad(
       { filter: /[\\/]protobufjs[\\/]src[\\/](?:reader|writer|util[\\/](?:longbits|utf8))\.js$/ },
       ({ path }) => ({
-        contents: readFileSync(path, "utf8").replace(UNUSED_METHODS, ""),
+        contents: readFileSync(path, "utf8").replace(UNUSED_METHODS, "").replace(UNREAD_METHODS, ""),
       }),
     );
     // Tests of the sources have the whole library, so only the build can notice such a call.
@@ -89,6 +103,10 @@ export const smallProtobufjs = {
         ({ text }) => text.match(new RegExp(String.raw`(?:\.${UNUSED}|\bw(?:riter)?\.reset)\(`, "g")) ?? [],
       );
       return { errors: calls.map((call) => ({ text: `Remove the method from UNUSED: the bundle calls ${call})` })) };
+    });
+    setup.onEnd(({ metafile }) => {
+      const files = Object.keys(metafile?.inputs ?? {}).filter(callsUnread);
+      return { errors: files.map((file) => ({ text: `Remove the type from UNREAD that ${file} reads` })) };
     });
   },
 };
