@@ -11,6 +11,7 @@ import type { TLSSocket, TlsOptions } from "node:tls";
 import { pemText } from "../kit/pem-text.ts";
 import { type Channel, type Listener, type ListenOptions, NetworkError, type ServerTlsOptions } from "../network.ts";
 import { checkCertificates, checkIdentity } from "./check-pem.ts";
+import { lingerAfterEarlyResponses } from "./lingering-close.ts";
 import { loadHttps, loadTls } from "./node-libraries.cjs";
 import { SocketChannel } from "./socket-channel.ts";
 
@@ -139,6 +140,7 @@ export function listenWeb(
       ? createHttpServer(onRequest)
       : loadHttps().createServer(tlsServerOptions(options.tls), onRequest);
   finishBeforeErrors(server);
+  lingerAfterEarlyResponses(server);
   // Node.js 26 consumes the body of an upgrade request, which `withoutUpgrade` needs. Older versions ignore this callback.
   Object.assign(server, { shouldUpgradeCallback: asksForWebSocket });
   const connected = options.tls === undefined ? "connection" : "secureConnection";

@@ -200,6 +200,25 @@ describe("the network of Node", () => {
     socket.destroy();
   });
 
+  it.each([
+    ["Content-Length: 12582912", "", ""],
+    ["Transfer-Encoding: chunked", "c00000\r\n", "\r\n0\r\n\r\n"],
+  ])("delivers an early response to a client that first sends its whole body with %s", async (header, start, end) => {
+    const fetch = async (request) => {
+      await request.body.getReader().read();
+      return new Response("too large", { status: 413, headers: { connection: "close" } });
+    };
+    const { port } = await listening(network.listenHttp(local, { fetch }));
+    const socket = connect(port, "127.0.0.1").pause();
+    socket.write(`PUT / HTTP/1.1\r\nHost: localhost\r\n${header}\r\n\r\n${start}`);
+    socket.write(Buffer.alloc(0xc00000));
+    socket.write(end, () => socket.resume());
+    const chunks = [];
+    socket.on("data", (chunk) => chunks.push(chunk));
+    await once(socket, "close");
+    expect(chunks.join("")).toMatch(/^HTTP\/1.1 413 .*too large/s);
+  });
+
   it("rejects listening on a port in use with an error that names the port", async () => {
     const { port } = await listening(network.listen(local, echo));
     await expect(network.listen({ host: "127.0.0.1", port }, echo)).rejects.toMatchObject({
