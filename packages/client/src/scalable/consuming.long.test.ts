@@ -167,6 +167,95 @@ it("reads a sealed segment until the broker reports its end, because a transacti
   expect(subscribed(broker)).toEqual(["-0", "-1"]);
 });
 
+it.each([
+  ["before the new layout", false],
+  ["after the new layout", true],
+])("reads the last messages of a segment whose end is reported too early, %s", async (_, isLayoutFirst) => {
+  const { broker, client, push, settle } = await startScalable(WHOLE);
+  storeEntries(broker, 0);
+  const reader = await client.createReader({ topic: TOPIC, startMessageId: MessageId.earliest });
+  const { consumerId = 0 } = broker.of(CommandType.SUBSCRIBE)[0] ?? {};
+  const reportEnd = async () => {
+    broker.connection.send({ type: CommandType.REACHED_END_OF_TOPIC, body: { consumerId } });
+    await settle();
+  };
+  broker.deliver({ entryId: 0, texts: ["read"] });
+  await reader.readNext();
+  storeEntries(broker, isLayoutFirst ? 2 : 1);
+  if (isLayoutFirst) await push(HALVES);
+  await reportEnd();
+  storeEntries(broker, 2);
+  if (!isLayoutFirst) await push(HALVES);
+  expect(subscribed(broker)).toEqual(["-0"]);
+  broker.deliver({ consumerId, entryId: 1, texts: ["late"] });
+  await settle();
+  expect((await reader.readNext()).text()).toBe("late");
+  await reportEnd();
+  expect(subscribed(broker)).toEqual(["-0", "-1", "-2"]);
+});
+
+it("confirms the end of a segment although the broker keeps its first answer about the last message", async () => {
+  const { broker, client, push, settle } = await startScalable(WHOLE);
+  const reader = await client.createReader({ topic: TOPIC, startMessageId: MessageId.earliest });
+  const [{ consumerId: own }] = broker.of(CommandType.SUBSCRIBE);
+  let acknowledged = -1;
+  const { connection } = broker;
+  const send = connection.send.bind(connection);
+  // A temporary subscription at `latest` is at entry 1.
+  vi.spyOn(connection, "send").mockImplementation(({ type, body }, ...rest) => {
+    if (type !== CommandType.GET_LAST_MESSAGE_ID_RESPONSE) return send({ type, body }, ...rest);
+    const isOwn = broker.of(CommandType.GET_LAST_MESSAGE_ID).some(({ requestId }) => requestId === body.requestId);
+    const consumerMarkDeletePosition = { ledgerId: 1, entryId: isOwn ? acknowledged : 1 };
+    return send({ type, body: { ...body, consumerMarkDeletePosition } });
+  });
+  const readAndReportEnd = async () => {
+    await reader.readNext();
+    acknowledged++;
+    broker.connection.send({ type: CommandType.REACHED_END_OF_TOPIC, body: { consumerId: own } });
+    await settle();
+  };
+  broker.deliver({ consumerId: own, entryId: 0, texts: ["read"] });
+  await push(HALVES);
+  // The reader does not poll while the application has a message to read.
+  const requests = broker.of(CommandType.GET_LAST_MESSAGE_ID).length;
+  await settle();
+  expect(broker.of(CommandType.GET_LAST_MESSAGE_ID)).toHaveLength(requests);
+  await readAndReportEnd();
+  expect(subscribed(broker)).toEqual(["-0"]);
+  broker.deliver({ consumerId: own, entryId: 1, texts: ["late"] });
+  await readAndReportEnd();
+  expect(subscribed(broker)).toEqual(["-0", "-1", "-2"]);
+});
+
+it("leaves a sealed segment at its end while another segment has unread messages", async () => {
+  const segments = [
+    [1, 0, 0x7fff],
+    [2, 0x8000, 0xffff],
+  ];
+  const { broker, client, push, settle } = await startScalable(layout(1, ...segments));
+  const held = [];
+  let holds = false;
+  broker.on(CommandType.GET_LAST_MESSAGE_ID, ({ requestId, consumerId }, connection) => {
+    const isSealed = consumerId === broker.of(CommandType.SUBSCRIBE)[0].consumerId;
+    const body = { requestId, lastMessageId: { ledgerId: 1, entryId: isSealed ? -1 : 0 } };
+    const answer = () => connection.send({ type: CommandType.GET_LAST_MESSAGE_ID_RESPONSE, body });
+    if (holds && isSealed) held.push(answer);
+    else answer();
+    return true;
+  });
+  await client.createReader({ topic: TOPIC, startMessageId: MessageId.earliest });
+  const [sealed, busy] = broker.of(CommandType.SUBSCRIBE);
+  broker.deliver({ consumerId: busy.consumerId, entryId: 0, texts: ["unread"] });
+  broker.connection.send({ type: CommandType.REACHED_END_OF_TOPIC, body: { consumerId: sealed.consumerId } });
+  await settle();
+  holds = true;
+  await push(layout(2, ...segments, [3, 0, 0x7fff, [1]]));
+  holds = false;
+  for (const answer of held) answer();
+  await settle();
+  expect(subscribed(broker)).toEqual(["-1", "-2", "-3"]);
+});
+
 it("acknowledges a chunk without the rest of its message once no open transaction can hide the rest", async () => {
   const { broker, client, clock, settle } = await startScalable(layout(1, [0, 0, 0xffff], [1, 0, 0xffff, [0]]));
   const options = { type: "Shared", acknowledgmentGroupTimeMs: 0 } as const;

@@ -8,6 +8,7 @@ import type {
 import { isScalable, parseTopic } from "../messages/parse-topic.ts";
 import { QueueSegments } from "./queue-segments.ts";
 import { ReaderSegments } from "./reader-segments.ts";
+import { isSegmentRead } from "./segment-end.ts";
 import { StreamSegments } from "./stream-segments.ts";
 
 /** Returns the segments of a consumer's scalable topics, together with its regular topics. */
@@ -36,6 +37,7 @@ function segmentSource(options: SegmentSourceOptions): TopicSource {
 class CombinedTopics implements TopicSource {
   readonly isComplete = true;
   readonly isPartial: boolean;
+  readonly isRead: typeof isSegmentRead = isSegmentRead;
   readonly restart?: (startOf: StartOf) => void;
   readonly #sources: readonly TopicSource[];
 

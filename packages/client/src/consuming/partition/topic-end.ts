@@ -5,7 +5,7 @@ import { TimeoutError } from "../../errors/errors.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
 import type { StickyPolicy } from "../options/key-shared-policy.ts";
 import type { AckTracker } from "./acknowledging/ack-tracker.ts";
-import { compareEntries, wholeEntry } from "./entries/places.ts";
+import { compareEntries } from "./entries/places.ts";
 import type { MessageIntake } from "./intake/message-intake.ts";
 import type { ReaderGuard } from "./position/reader-guard.ts";
 import type { ReadingPlace } from "./position/reading-place.ts";
@@ -19,7 +19,7 @@ import type { Permits } from "./wire/permits.ts";
  * Maximum time in ms between the confirmed acknowledgement of the last message of a terminated topic and the broker's
  * report. A real broker needs a few milliseconds.
  */
-const REPORT_MS_MAX = 1000;
+export const REPORT_MS_MAX = 1000;
 /** Time in ms without an entry before a reader asks whether the broker has skipped the rest. */
 const QUIET_MS = 250;
 /** The same for the compacted part of a topic, which the broker can still send although the subscription is behind it. */
@@ -35,6 +35,16 @@ export interface TopicEndParts {
   readonly gaps: ReaderGuard | undefined;
   /** Returns false once the consumer is closing or has ended. */
   isLive(): boolean;
+}
+
+/** What a reader of a scalable topic needs to find the end of a sealed segment. */
+export interface ReadingState {
+  readonly scope: PartitionScope;
+  readonly parts: TopicEndParts;
+  /** The last message of the topic when the reader had read all messages. */
+  readonly readUpTo: MessageId | undefined;
+  /** Resolves with true when the broker reports the end, and with false if the subscription ends first. */
+  readonly reported: Promise<boolean>;
 }
 
 /** The ends of partitions at one time, so that a reader can reach them although more messages follow. */
@@ -81,27 +91,8 @@ export class TopicEnd {
     return hasMore;
   }
 
-  /**
-   * Resolves with whether a reader has reached the end of a terminated topic. Called after `hasMessageAvailable` has
-   * returned false, which is not enough: an open transaction can hide further messages.
-   */
-  async isReached(): Promise<boolean | undefined> {
-    const { context, topic, consumer } = this.#scope;
-    const { acks, seeker, isLive } = this.#parts;
-    const last = this.#readUpTo;
-    const [queued] = consumer.messages.queued();
-    if (!isLive()) return false;
-    if (last === undefined || queued !== undefined) return undefined;
-    // The broker reports the end when everything is acknowledged, also messages that the reader has skipped.
-    if (last.entryId >= 0) void acks.acknowledgeCumulative(wholeEntry(last));
-    const reported = this.#reported.promise.then((isReported) => isReported || undefined);
-    const late = (): TimeoutError => new TimeoutError(`${topic}: the end was not reported`);
-    const silence = async (): Promise<boolean | undefined> => {
-      await acks.confirm();
-      // A slow broker has sent its report before it answers another request.
-      return context.waits.bounded(reported, REPORT_MS_MAX, late).catch(() => seeker.lastMessageId().then(() => false));
-    };
-    return Promise.race([reported, silence().catch(() => undefined)]);
+  get state(): ReadingState {
+    return { scope: this.#scope, parts: this.#parts, readUpTo: this.#readUpTo, reported: this.#reported.promise };
   }
 
   /** Called when an entry has arrived, with or without messages for the application. */

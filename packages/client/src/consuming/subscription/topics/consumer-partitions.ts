@@ -147,7 +147,8 @@ export class ConsumerPartitions implements MessageSource {
   onEnd(partition: ConsumedPartition): boolean {
     const { topic } = partition;
     if (this.#isLeaving(partition)) return false;
-    if (!this.#options.source.topics.onEnd?.(topic)) {
+    // The report can be too early. A reader leaves the segment only after `isRead` has confirmed its end.
+    if (!this.#readsSegments && !this.#options.source.topics.onEnd?.(topic)) {
       this.#ended.add(topic);
       return true;
     }
@@ -198,14 +199,20 @@ export class ConsumerPartitions implements MessageSource {
     const asking = partition.end.hasMessageAvailable(isFollowed ? undefined : marks);
     const answer = await this.#unlessDropped(partition, asking);
     if (answer !== false || !isFollowed) return answer;
+    // The broker can name an outdated last message.
+    const [queued] = partition.messages.queued();
+    if (queued !== undefined) return true;
     // A reader continues after a sealed segment without available messages, unless the segment can get some later.
-    const isAtEnd = await this.#unlessDropped(partition, partition.end.isReached());
-    if (isAtEnd === true && !this.#isLeaving(partition)) source.topics.onEnd?.(partition.topic);
+    const isAtEnd = await this.#unlessDropped(partition, source.topics.isRead?.(partition.end.state));
+    if (isAtEnd === true && !this.#isLeaving(partition)) {
+      source.topics.onEnd?.(partition.topic);
+      void this.#check();
+    }
     return isAtEnd === false ? false : undefined;
   }
 
   /** Resolves with `undefined` if the partition was closed in the meantime, because others replace it. */
-  async #unlessDropped<T>(partition: PartitionConsumer, answer: Promise<T>): Promise<T | undefined> {
+  async #unlessDropped<T>(partition: PartitionConsumer, answer: Promise<T> | undefined): Promise<T | undefined> {
     try {
       return await answer;
     } catch (error) {

@@ -3,6 +3,7 @@ import type { ClientContext } from "../../../context/client-context.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import type { Gap } from "../../options/gap.ts";
 import type { Positions, StartPosition } from "../../partition/position/start-position.ts";
+import type { ReadingState } from "../../partition/topic-end.ts";
 import type { FindUnfinishedChunks } from "../../partition/wire/partition-scope.ts";
 
 /** A partition, or a topic without partitions. */
@@ -43,6 +44,8 @@ export interface TopicSource {
   renew?(): Promise<boolean>;
   /** Returns whether a reader continues with other topics after a topic, which gets no more messages. */
   isFollowed?(topic: string): boolean;
+  /** Resolves with whether a reader has read all of such a topic, and with `undefined` if it has to ask again. */
+  isRead?(state: ReadingState): Promise<boolean | undefined>;
   /**
    * Called when the consumer has received all messages of a terminated topic. Returns whether other topics continue it.
    */
