@@ -143,6 +143,30 @@ it("continues through the segments of a scalable topic", async () => {
   expect(await read(t.client, { topic: scalable, startPosition })).toEqual([]);
 });
 
+it.each(["before", "after"])(
+  "leaves a segment that has lost all its messages, if it opens %s the loss",
+  async (when) => {
+    const settings = { managedLedgerMaxEntriesPerLedger: 2, managedLedgerMinLedgerRolloverTimeMinutes: 0 };
+    await using t = await startTestCluster({ settings });
+    const scalable = "topic://public/default/s";
+    await t.admin.request("PUT", "/admin/v2/scalable/public/default/s?numInitialSegments=1");
+    const open = () =>
+      t.client.createReader({
+        topic: scalable,
+        startMessageId: earliest,
+        receiverQueueSize: 1,
+        onGap: () => undefined,
+      });
+    const early = when === "before" ? await open() : undefined;
+    await send(t.client, "abcdefgh", scalable);
+    await t.admin.request("POST", "/admin/v2/scalable/public/default/s/split/0");
+    await send(t.client, "z", scalable);
+    const reader = early ?? (await open());
+    const expected = early ? ["a", "z"] : ["z"];
+    for (const text of expected) expect((await reader.readNext()).text()).toBe(text);
+  },
+);
+
 it("keeps the messages that wait for their key on a non-durable subscription", async () => {
   await using t = await startTestCluster({ clock: "virtual" });
   const consumer = await t.client.subscribe({

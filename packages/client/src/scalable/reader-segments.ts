@@ -1,3 +1,4 @@
+import type { Timer } from "@pulsewire/runtime";
 import { gapOf } from "../consuming/options/gap.ts";
 import {
   AT_EARLIEST,
@@ -17,6 +18,9 @@ import { MessageId } from "../messages/message-id.ts";
 import { isRecreated, type Segment, type TopicLayout } from "./layout.ts";
 import { LayoutWatch } from "./layout-watch.ts";
 
+/** Time in ms between the checks of a segment whose end the broker has reported before the reader reached it. */
+const RECHECK_MS = 1000;
+
 /** The segments that a reader reads now. It reads a segment after all messages of the earlier ones that it replaced. */
 export class ReaderSegments implements TopicSource {
   readonly isComplete = true;
@@ -27,6 +31,10 @@ export class ReaderSegments implements TopicSource {
   readonly #finished = new Set<number>();
   /** The start positions of the segments that existed when the reader was created or moved. */
   readonly #starts = new Map<number, StartPosition>();
+  /** The segments whose end the broker has reported. It may report it too early, and only once. */
+  readonly #reported = new Set<string>();
+  #timer: Timer | undefined;
+  #isClosed = false;
   #startedAtMs = 0;
   #layout: TopicLayout | undefined;
   #check: () => void = () => undefined;
@@ -40,6 +48,7 @@ export class ReaderSegments implements TopicSource {
       const unfinished = this.#segments.filter(({ id }) => !this.#finished.has(id)).map(({ id }) => id);
       this.#layout = layout;
       this.#checkExist(unfinished);
+      this.#checkLater();
       this.#check();
     };
     this.#watch = new LayoutWatch({ ...options, onLayout, onLost: () => undefined });
@@ -88,18 +97,38 @@ export class ReaderSegments implements TopicSource {
     return this.#segments.some((s) => s.topic === topic && !s.active && !this.#finished.has(s.id));
   }
 
-  onEnd(topic: string): boolean {
+  finish(topic: string): void {
     const segment = this.#segments.find((s) => s.topic === topic);
     if (segment !== undefined) this.#finished.add(segment.id);
-    return segment !== undefined;
+    this.#reported.delete(topic);
+    this.#checkLater();
+  }
+
+  onEnd(topic: string): boolean {
+    if (!this.#segments.some((s) => s.topic === topic)) return false;
+    this.#reported.add(topic);
+    this.#checkLater();
+    return true;
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#timer?.cancel();
     this.#watch.close();
   }
 
   get #segments(): readonly Segment[] {
     return this.#layout?.segments ?? [];
+  }
+
+  /** Repeats the check while a sealed segment with a reported end is unfinished. */
+  #checkLater(): void {
+    this.#timer?.cancel();
+    if (this.#isClosed || ![...this.#reported].some((topic) => this.isFollowed(topic))) return;
+    this.#timer = this.#options.context.runtime.clock.setTimer(RECHECK_MS, () => {
+      this.#checkLater();
+      this.#check();
+    });
   }
 
   /** Reports a gap if segments that the reader has not finished have been deleted. */
@@ -116,6 +145,7 @@ export class ReaderSegments implements TopicSource {
     this.#startedAtMs = this.#options.context.runtime.clock.now();
     this.#starts.clear();
     this.#finished.clear();
+    this.#reported.clear();
     for (const { id, active, start } of starts) {
       // Use the absolute time, because the reader can reach the segment much later.
       this.#starts.set(id, start.kind === "time" ? { kind: "time", timestampMs: start.timestampMs } : start);

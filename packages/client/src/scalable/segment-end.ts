@@ -1,4 +1,4 @@
-import { LATEST } from "@pulsewire/protocol";
+import { EARLIEST, LATEST } from "@pulsewire/protocol";
 import { compareEntries, wholeEntry } from "../consuming/partition/entries/places.ts";
 import { look } from "../consuming/partition/position/look.ts";
 import { REPORT_MS_MAX, type ReadingState } from "../consuming/partition/topic-end.ts";
@@ -45,7 +45,10 @@ async function isLastEntryAcknowledged({ scope, parts }: ReadingState): Promise<
   if (connection === undefined) return undefined;
   try {
     const { markDelete: last = markDelete } = await look(scope, connection, LATEST);
-    return last.entryId < 0 || compareEntries(markDelete, last) >= 0;
+    if (last.entryId < 0 || compareEntries(markDelete, last) >= 0) return true;
+    // The broker also remembers the last entry of a ledger that it has deleted.
+    const { markDelete: head = last } = await look(scope, connection, EARLIEST);
+    return head.ledgerId < 0 || head.ledgerId > last.ledgerId;
   } catch (thrown) {
     // Trust the report if the broker refuses a second subscription, for example because of a limit.
     return toPulsarError(thrown).serverError === undefined ? undefined : true;

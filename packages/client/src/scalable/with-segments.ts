@@ -68,6 +68,10 @@ class CombinedTopics implements TopicSource {
     return this.#sources.some((source) => source.isFollowed?.(topic) === true);
   }
 
+  finish(topic: string): void {
+    for (const source of this.#sources) source.finish?.(topic);
+  }
+
   onEnd(topic: string): boolean {
     return this.#sources.some((source) => source.onEnd?.(topic) === true);
   }

@@ -147,8 +147,7 @@ export class ConsumerPartitions implements MessageSource {
   onEnd(partition: ConsumedPartition): boolean {
     const { topic } = partition;
     if (this.#isLeaving(partition)) return false;
-    // The report can be too early. A reader leaves the segment only after `isRead` has confirmed its end.
-    if (!this.#readsSegments && !this.#options.source.topics.onEnd?.(topic)) {
+    if (!this.#options.source.topics.onEnd?.(topic)) {
       this.#ended.add(topic);
       return true;
     }
@@ -205,7 +204,7 @@ export class ConsumerPartitions implements MessageSource {
     // A reader continues after a sealed segment without available messages, unless the segment can get some later.
     const isAtEnd = await this.#unlessDropped(partition, source.topics.isRead?.(partition.end.state));
     if (isAtEnd === true && !this.#isLeaving(partition)) {
-      source.topics.onEnd?.(partition.topic);
+      source.topics.finish?.(partition.topic);
       void this.#check();
     }
     return isAtEnd === false ? false : undefined;

@@ -46,9 +46,9 @@ export interface TopicSource {
   isFollowed?(topic: string): boolean;
   /** Resolves with whether a reader has read all of such a topic, and with `undefined` if it has to ask again. */
   isRead?(state: ReadingState): Promise<boolean | undefined>;
-  /**
-   * Called when the consumer has received all messages of a terminated topic. Returns whether other topics continue it.
-   */
+  /** Lets a reader continue with the topics that follow one that it has read. */
+  finish?(topic: string): void;
+  /** Called when the broker reports the end of a terminated topic. Returns whether other topics continue it. */
   onEnd?(topic: string): boolean;
   /** Makes a reader start again, at a position for each segment. Other consumers do not have this method. */
   restart?(startOf: StartOf): void;
