@@ -125,10 +125,11 @@ export class ReaderSegments implements TopicSource {
   #checkLater(): void {
     this.#timer?.cancel();
     if (this.#isClosed || ![...this.#reported].some((topic) => this.isFollowed(topic))) return;
-    this.#timer = this.#options.context.runtime.clock.setTimer(RECHECK_MS, () => {
+    const again = (): void => {
       this.#checkLater();
       this.#check();
-    });
+    };
+    this.#timer = this.#options.context.runtime.clock.setTimer(RECHECK_MS, again, { recurring: true });
   }
 
   /** Reports a gap if segments that the reader has not finished have been deleted. */
