@@ -488,9 +488,12 @@ public class V5 {
             String t = scal("resume", 2);
             var p = prod(cl, t);
             var c = stream(cl, t, "s").subscribe();
-            send(p, 0, 100, 10);
+            send(p, 0, 60, 10);
             List<Message<String>> l = recv(c, 60);
-            c.acknowledgeCumulative(l.get(59).id());
+            // The client records a segment's position before it queues the message, so an id can cover a later message
+            // of another segment, or omit an earlier one. Send the rest only now, and acknowledge every id.
+            send(p, 60, 100, 10);
+            for (var m : l) c.acknowledgeCumulative(m.id());
             c.close();
             l.addAll(recv(stream(cl, t, "s").subscribe(), 40));
             inKeyOrder(l, 100);
