@@ -1,9 +1,11 @@
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +16,7 @@ import org.apache.pulsar.client.api.v5.schema.Schema;
 /**
  * Uses a scalable topic with the official client: sends messages until it reads a line, and consumes until its input ends.
  * Arguments: the topic, the number of keys, and the names of its stream consumers. Prints "ready", "rejected NUMBER REASON" and "sent COUNT", and "CONSUMER KEY VALUE MILLISECONDS" for
- * each message.
+ * each message. Also prints "late KEY VALUE" for a message of a segment that its stream consumer has already released.
  */
 public class Partner {
     interface Receiver { Message<String> next() throws Exception; }
@@ -58,6 +60,30 @@ public class Partner {
         thread.start();
     }
 
+    /**
+     * Reports a message that the next consumer of its segment receives too. The client has this race:
+     *
+     * 1. A message arrives while the client's internal thread is busy.
+     * 2. The client releases the segment, and forgets that it has to discard the segment's messages.
+     * 3. The thread passes the message to the application, whose acknowledgement has no effect.
+     */
+    static Message<String> receiveAndReportLate(StreamConsumer<String> stream, Duration wait) throws Exception {
+        Message<String> message = stream.receive(wait);
+        if (message == null) return null;
+        Object segment = field(message.id(), "segmentId");
+        // A release adds the segment to the second map before it removes it from the first.
+        boolean isHeld = ((Map<?, ?>) field(stream, "segmentConsumers")).containsKey(segment)
+            || ((Map<?, ?>) field(stream, "drainingConsumers")).containsKey(segment);
+        if (!isHeld) print("late " + message.key().get() + " " + message.value());
+        return message;
+    }
+
+    static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
+    }
+
     static CompletableFuture<MessageId> send(Producer<String> producer, int number, int keys) {
         return producer.async().newMessage().key("k" + number % keys).value("official:" + number).send();
     }
@@ -86,7 +112,7 @@ public class Partner {
         for (String name : List.of(args).subList(2, args.length)) {
             var stream = client.newStreamConsumer(Schema.string()).topic(topic).subscriptionName("stream").consumerName(name)
                 .subscriptionInitialPosition(earliest).acknowledgmentGroupTime(Duration.ZERO).subscribe();
-            consume("stream", () -> stream.receive(wait), stream::acknowledgeCumulative);
+            consume("stream", () -> receiveAndReportLate(stream, wait), stream::acknowledgeCumulative);
         }
         consume("reader", () -> reader.receive(wait), id -> { });
         // The client can lose a batched send when a segment is sealed: the send finds its producer open -> the producer

@@ -47,7 +47,7 @@ export async function useBothClients(options: LoadOptions): Promise<void> {
     await until("all messages", 30_000, complete).catch(() => undefined);
     await consumers.close();
     const mayRepeat = options.mayRepeat === true || partner.disconnections > 0;
-    const found = faults(received(receipts), sent, { mayRepeat, incomplete });
+    const found = faults(received(receipts), sent, { mayRepeat, incomplete, late: partner.late });
     if (found.length > 0) throw new Error(found.join("; "));
   } finally {
     await partner.end();
@@ -144,12 +144,14 @@ function received(receipts: Receipts): Record<string, Receipt[]> {
 function faults(
   received: Readonly<Record<string, Receipt[]>>,
   sent: readonly string[],
-  { mayRepeat, incomplete }: { mayRepeat: boolean; incomplete: string | undefined },
+  { mayRepeat, incomplete, late }: { mayRepeat: boolean; incomplete: string | undefined; late: ReadonlySet<string> },
 ): string[] {
   return Object.entries(received).flatMap(([name, arrived]) => {
+    const isLate = ({ client, value }: Receipt): boolean =>
+      name === "stream" && client === "official" && late.has(value);
     const found = {
       missing: name === incomplete ? [] : missing(arrived, sent),
-      repeated: mayRepeat ? [] : repeated(arrived),
+      repeated: mayRepeat ? [] : repeated(arrived.filter((receipt) => !isLate(receipt))),
       "out of order": name === "queue" ? [] : disordered(arrived),
     };
     return Object.entries(found)

@@ -13,6 +13,8 @@ export interface Partner {
   stopSending(): Promise<string[]>;
   /** How often it has lost its connection. It then sends and receives some messages again. */
   readonly disconnections: number;
+  /** The values that its stream consumers have received after they had released the segment. */
+  readonly late: ReadonlySet<string>;
   /** Ends the process. */
   end(): Promise<void>;
 }
@@ -43,6 +45,7 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
   // Failures are reported when the promises are awaited.
   for (const { promise } of [ready, sent]) promise.catch(() => undefined);
   const rejected = new Set<string>();
+  const late = new Set<string>();
   const logged: string[] = [];
   const fail = (reason: string): void => {
     const error = new Error([reason, ...logged.slice(-40)].join("\n"));
@@ -56,6 +59,7 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
     if (word === "ready") ready.resolve();
     else if (word === "sent") sent.resolve(valuesUpTo(Number(key)).filter((v) => !rejected.has(v)));
     else if (word === "rejected") rejected.add(`official:${key}`);
+    else if (word === "late") late.add(value);
     else if (word === "failed") fail(line);
     else receipts.add(word, { client: "official", key, value, timeMs: Number(time) });
   });
@@ -69,6 +73,7 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
     get disconnections() {
       return disconnections;
     },
+    late,
     stopSending() {
       child.stdin.write("\n");
       return sent.promise;
