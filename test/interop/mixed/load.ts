@@ -47,7 +47,7 @@ export async function useBothClients(options: LoadOptions): Promise<void> {
     await until("all messages", 30_000, complete).catch(() => undefined);
     await consumers.close();
     const mayRepeat = options.mayRepeat === true || partner.disconnections > 0;
-    const found = faults(received(receipts), sent, { mayRepeat, incomplete, late: partner.late });
+    const found = faults(received(receipts), sent, { mayRepeat, incomplete });
     if (found.length > 0) throw new Error(found.join("; "));
   } finally {
     await partner.end();
@@ -144,14 +144,12 @@ function received(receipts: Receipts): Record<string, Receipt[]> {
 function faults(
   received: Readonly<Record<string, Receipt[]>>,
   sent: readonly string[],
-  { mayRepeat, incomplete, late }: { mayRepeat: boolean; incomplete: string | undefined; late: ReadonlySet<string> },
+  { mayRepeat, incomplete }: { mayRepeat: boolean; incomplete: string | undefined },
 ): string[] {
   return Object.entries(received).flatMap(([name, arrived]) => {
-    const isLate = ({ client, value }: Receipt): boolean =>
-      name === "stream" && client === "official" && late.has(value);
     const found = {
       missing: name === incomplete ? [] : missing(arrived, sent),
-      repeated: mayRepeat ? [] : repeated(arrived.filter((receipt) => !isLate(receipt))),
+      repeated: mayRepeat ? [] : repeated(arrived.filter(({ isLate }) => !isLate)),
       "out of order": name === "queue" ? [] : disordered(arrived),
     };
     return Object.entries(found)

@@ -13,8 +13,6 @@ export interface Partner {
   stopSending(): Promise<string[]>;
   /** How often it has lost its connection. It then sends and receives some messages again. */
   readonly disconnections: number;
-  /** The values that its stream consumers have received after they had released the segment. */
-  readonly late: ReadonlySet<string>;
   /** Ends the process. */
   end(): Promise<void>;
 }
@@ -61,7 +59,11 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
     else if (word === "rejected") rejected.add(`official:${key}`);
     else if (word === "late") late.add(value);
     else if (word === "failed") fail(line);
-    else receipts.add(word, { client: "official", key, value, timeMs: Number(time) });
+    else {
+      // Each report of a late message precedes its receipt, and excuses only that one.
+      const isLate = word === "stream" && late.delete(value);
+      receipts.add(word, { client: "official", key, value, timeMs: Number(time), isLate });
+    }
   });
   let disconnections = 0;
   createInterface({ input: child.stderr }).on("line", (line) => {
@@ -73,7 +75,6 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
     get disconnections() {
       return disconnections;
     },
-    late,
     stopSending() {
       child.stdin.write("\n");
       return sent.promise;

@@ -5,6 +5,8 @@ export interface Receipt {
   /** The client that sent the message and its number, such as `ours:17`. */
   value: string;
   timeMs: number;
+  /** Whether an official stream consumer received the message after it had released the segment. */
+  isLate?: boolean;
 }
 
 /** The messages that both clients have received, by subscription or reader. */
