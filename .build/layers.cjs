@@ -76,7 +76,7 @@ module.exports = {
   "packages/server/src/testing": ["explore"],
   "packages/server/src/testing/explore": ["wire"],
   "packages/server/src/pitfalls": ["rules", "seen"],
-  "packages/server/src/cli": ["commands", "standalone", "settings"],
+  "packages/server/src/cli": ["commands", "dev standalone", "settings"],
   "packages/server/src/cluster": [
     ".",
     "faults monitoring",

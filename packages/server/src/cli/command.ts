@@ -1,7 +1,9 @@
 import type { CliCommand } from "@pulsewire/tools/command";
 import type { GivenSetting } from "@pulsewire/tools/files/properties-file";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
+import type { InternalClusterOptions } from "../cluster/options/resolved-options.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
+import type { RegionsOptions } from "../regions/region-options.ts";
 
 /** Called when a cluster runs and its URLs have been printed. */
 export type OnReady = (cluster: RunningCluster) => Promise<void>;
@@ -11,6 +13,14 @@ export interface ParsedStart {
   readonly cluster: ClusterOptions;
   /** The paths of the seed files. */
   readonly seeds: readonly string[];
+  /** The clusters of `--clusters`. Undefined for a single one. */
+  readonly regions: Pick<RegionsOptions, "regions" | "replicatedNamespaces"> | undefined;
+}
+
+/** Tells the user that clusters run, and decides when they stop. It is disposed of when they have closed. */
+export interface Foreground extends Disposable {
+  /** Resolves with the exit code when the clusters should close. */
+  readonly ended: Promise<number>;
 }
 
 /** Where a cluster gets its options. */
@@ -22,8 +32,12 @@ export interface ServeInput {
   readonly fileSettings?: readonly GivenSetting[];
   /** The flag that sets the number of bookies, for error messages. Default: `--bookies`. */
   readonly bookiesFlag?: string;
-  /** Called when the options are parsed. A rejection prevents the start. */
+  /** Returns the options to add to the parsed ones. */
+  readonly moreOptions?: (options: ClusterOptions) => InternalClusterOptions;
+  /** Called when the options are complete. A rejection prevents the start. */
   readonly beforeStart?: (options: ParsedStart) => Promise<void>;
+  /** Called when the clusters run. Default: prints their URLs, and waits for a signal. */
+  readonly foreground?: (clusters: readonly RunningCluster[]) => Foreground;
 }
 
 /** Runs a cluster as `pulsewire` does. Returns the exit code. */

@@ -9,12 +9,15 @@ const PERIOD_MS = 500;
  *
  * A server that was started in any other way continues without its parent, because it can run in the background. So does
  * `npx pulsewire &`, because `npx` then continues too.
+ * @param followsScripts Whether the same holds for `npm run`, unless its script runs something in the background.
  */
-export function awaitEndOfNpx(clock: Clock): { ended: Promise<void>; ignore(): void } {
+export function awaitEndOfNpx(clock: Clock, followsScripts = false): { ended: Promise<void>; ignore(): void } {
   const ended = deferred<void>();
   const { npm_lifecycle_event: event, npm_lifecycle_script: script = "" } = process.env;
   // Programs that npx has started pass these variables on to the servers that they start.
-  if (event !== "npx" || !/^\W*pulsewire\b/.test(script)) return { ended: ended.promise, ignore: () => undefined };
+  const isOfNpx = event === "npx" && /^\W*pulsewire\b/.test(script);
+  const isOfScript = followsScripts && /\bpulsewire\b/.test(script) && !/(?<![&>])&(?![&>])/.test(script);
+  if (!isOfNpx && !isOfScript) return { ended: ended.promise, ignore: () => undefined };
   const parent = process.ppid;
   const ticker = clock.setTicker(PERIOD_MS, () => {
     if (process.ppid !== parent || !isRunning(parent)) ended.resolve();

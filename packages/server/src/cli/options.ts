@@ -79,9 +79,23 @@ interface Parsed {
 }
 
 export function serveParser(): Command {
+  return withServeOptions(new CliParser("pulsewire serve"))
+    .description("Runs an Apache Pulsar cluster in one process. The word serve is optional.")
+    .addHelpText(
+      "after",
+      examples(
+        "pulsewire --data-dir ./data",
+        "pulsewire --port 0 --http-port 0 --json",
+        "pulsewire --brokers 3 --set allowAutoTopicCreation=false",
+      ),
+    )
+    .allowExcessArguments(false);
+}
+
+/** Adds the options that `parseCommandLine` reads. */
+export function withServeOptions(command: Command): Command {
   return withLogOptions(
-    new CliParser("pulsewire serve")
-      .description("Runs an Apache Pulsar cluster in one process. The word serve is optional.")
+    command
       .option("--port <port>", "port of the binary protocol, 0 for a free port (default: 6650)", port("--port"))
       .option(
         "--http-port <port>",
@@ -157,16 +171,7 @@ export function serveParser(): Command {
         {},
       )
       .version(VERSION, "--version", "print the version")
-      .option("--json", "print the cluster's addresses as one line of JSON once it is ready")
-      .addHelpText(
-        "after",
-        examples(
-          "pulsewire --data-dir ./data",
-          "pulsewire --port 0 --http-port 0 --json",
-          "pulsewire --brokers 3 --set allowAutoTopicCreation=false",
-        ),
-      )
-      .allowExcessArguments(false),
+      .option("--json", "print the cluster's addresses as one line of JSON once it is ready"),
   );
 }
 

@@ -1,21 +1,22 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { loadClient } from "@pulsewire/tools/load-client";
-import { awaitSignal } from "@pulsewire/tools/terminal/await-signal";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
 import type { Pitfall } from "../pitfalls/pitfall.ts";
 import type { Clusters, RegionsOptions } from "../regions/regions.ts";
 import { addressesOf } from "./cluster-addresses.ts";
+import type { ServeInput } from "./command.ts";
 import type { CommandLog } from "./command-log.ts";
-import { awaitEndOfNpx } from "./npx.ts";
 import type { CliOptions } from "./options.ts";
 import { PitfallLog } from "./pitfall-log.ts";
+import { untilSignal } from "./until-signal.ts";
 
-/** Runs several clusters until the process receives a signal. Returns the exit code. */
+/** Runs several clusters until their foreground ends. Returns the exit code. */
 export async function runRegions(
   { cluster, seeds, json }: CliOptions,
   given: Pick<RegionsOptions, "regions" | "replicatedNamespaces">,
   logger: CommandLog,
+  foregroundOf: ServeInput["foreground"],
 ): Promise<number> {
   const { controlPort, clusterName, ...shared } = cluster;
   if (controlPort !== undefined) throw new UsageError("--control-port cannot be combined with --clusters");
@@ -26,23 +27,19 @@ export async function runRegions(
   // The other clusters receive the messages of replicated namespaces from the first one.
   const [first = ""] = clusters.regions;
   await (clusters.cluster(first) as RunningCluster).seedAll(seeds, { skipExisting: true });
-  const interruption = awaitSignal();
   const { clock } = createNodeRuntime();
-  const npx = awaitEndOfNpx(clock);
   const log = new PitfallLog(logger.pitfall);
   const watched = shared.pitfalls ? clusters.regions.map((region) => clusters.cluster(region)) : [];
   const pitfalls = async (): Promise<Pitfall[]> => (await Promise.all(watched.map((one) => one.pitfalls()))).flat();
   using _following = shared.pitfalls ? log.follow({ pitfalls }, clock) : undefined;
   const addresses = clusters.regions.map((region) => [region, addressesOf(clusters.cluster(region))]);
-  console.log(json ? JSON.stringify(Object.fromEntries(addresses)) : greeting(clusters));
-  try {
-    await Promise.race([interruption.received, npx.ended]);
-    log.add(await pitfalls());
-  } finally {
-    interruption.ignore();
-    npx.ignore();
-  }
-  return 0;
+  using foreground =
+    foregroundOf?.(clusters.regions.map((region) => clusters.cluster(region) as RunningCluster)) ??
+    untilSignal(json ? JSON.stringify(Object.fromEntries(addresses)) : greeting(clusters));
+  const code = await foreground.ended;
+  log.add(await pitfalls());
+  await clusters.close();
+  return code;
 }
 
 function greeting(clusters: Clusters): string {

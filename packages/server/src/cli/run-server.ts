@@ -1,6 +1,5 @@
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { loadClient } from "@pulsewire/tools/load-client";
-import { awaitSignal } from "@pulsewire/tools/terminal/await-signal";
 import { EVERY_ADDRESS } from "../cluster/options/resolved-options.ts";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
 import { startWithControl } from "../start/start-cluster.ts";
@@ -9,12 +8,12 @@ import type { OnReady, ServeInput } from "./command.ts";
 import { type CommandLog, commandLog } from "./command-log.ts";
 import { connectToCluster } from "./connect-to-cluster.ts";
 import { failed, failedToStart } from "./failed.ts";
-import { awaitEndOfNpx } from "./npx.ts";
 import { type CliOptions, parseCommandLine } from "./options.ts";
 import { PitfallLog } from "./pitfall-log.ts";
 import { runRegions } from "./run-regions.ts";
+import { untilSignal } from "./until-signal.ts";
 
-/** Runs a cluster until the process receives a signal. Returns the exit code. */
+/** Runs a cluster until its foreground ends. Returns the exit code. */
 export async function runServer(input: ServeInput, onReady?: OnReady): Promise<number> {
   let log: CommandLog;
   try {
@@ -26,15 +25,16 @@ export async function runServer(input: ServeInput, onReady?: OnReady): Promise<n
 }
 
 async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Promise<number> {
-  const { args, env, fileSettings, bookiesFlag, beforeStart } = input;
+  const { args, env, fileSettings, bookiesFlag, moreOptions, beforeStart } = input;
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
   const pitfalls = new PitfallLog(log.pitfall);
   try {
     options = await parseCommandLine(args, env, fileSettings, log);
     for (const warning of options.warnings) log.warn(warning);
-    if (options.regions !== undefined) return await runRegions(options, options.regions, log);
+    Object.assign(options.cluster, moreOptions?.(options.cluster));
     await beforeStart?.(options);
+    if (options.regions !== undefined) return await runRegions(options, options.regions, log, input.foreground);
     cluster = await startWithControl({
       logger: log,
       connectToCluster,
@@ -47,25 +47,19 @@ async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Pro
   } catch (error) {
     return failedToStart(error, options?.cluster, bookiesFlag, log.fatal);
   }
-  const interruption = awaitSignal();
-  const { clock } = createNodeRuntime();
-  const npx = awaitEndOfNpx(clock);
-  using _following = options.cluster.pitfalls ? pitfalls.follow(cluster, clock) : undefined;
-  if (options.json) console.log(JSON.stringify(addressesOf(cluster)));
-  else console.log(greeting(cluster));
+  using _following = options.cluster.pitfalls ? pitfalls.follow(cluster, createNodeRuntime().clock) : undefined;
+  using foreground =
+    input.foreground?.([cluster]) ??
+    untilSignal(options.json ? JSON.stringify(addressesOf(cluster)) : greeting(cluster));
   try {
     await onReady?.(cluster);
-    const failure = await Promise.race([interruption.received, npx.ended, cluster.lost]);
-    if (failure !== undefined) {
-      log.fatal("The server stops, because the cluster cannot start again:");
-      return failed(failure, log.fatal);
-    }
+    const end = await Promise.race([foreground.ended, cluster.lost.then((failure) => ({ failure }))]);
+    if (typeof end === "number") return end;
+    log.fatal("The server stops, because the cluster cannot start again:");
+    return failed(end.failure, log.fatal);
   } finally {
     await cluster.close();
-    interruption.ignore();
-    npx.ignore();
   }
-  return 0;
 }
 
 /** Creates the topics of seed files. Closes the cluster and rejects with a `SeedError` if this fails. */

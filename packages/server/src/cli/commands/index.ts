@@ -23,6 +23,9 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
   serve: often("run a cluster; lists --port, --http-port, --data-dir and more", async () => {
     return (await import("./server-commands.ts")).serve;
   }),
+  dev: often("run a cluster beside your application, and keep its data", async () => {
+    return (await import("./server-commands.ts")).dev;
+  }),
   settings: often(
     "list or search the settings of the server",
     async () => (await import("./server-commands.ts")).settings,

@@ -6,6 +6,7 @@ export { failed } from "../failed.ts";
 export { runServer } from "../run-server.ts";
 export { applyConfig } from "./apply-config.ts";
 export { check, repair } from "./check-and-repair.ts";
+export { dev } from "./dev.ts";
 export { gateway } from "./gateway.ts";
 export { restore } from "./restore.ts";
 export { serve } from "./serve.ts";

@@ -3,7 +3,7 @@ import type { ParsedStart, ServingCommand } from "../command.ts";
 import { commandLog } from "../command-log.ts";
 import { writeAddressFile } from "../standalone/address-file.ts";
 import { standaloneParser, standaloneStart } from "../standalone/standalone-start.ts";
-import { wipeData } from "../standalone/wipe-data.ts";
+import { wipeData } from "../wipe-data.ts";
 
 /** Stands in for `bin/pulsar standalone`. */
 export const standalone: ServingCommand = {
@@ -15,7 +15,7 @@ export const standalone: ServingCommand = {
     );
     const log = commandLog(args);
     const beforeStart = async (options: ParsedStart): Promise<void> => {
-      if (wipesData) await wipeData(dataDir, options, runtime);
+      if (wipesData) await wipeData(dataDir, options, runtime, { wipe: "--wipe-data", folder: "--bookkeeper-dir" });
     };
     return serve({ args, env: {}, fileSettings, bookiesFlag: "--num-bookies", beforeStart }, async (cluster) => {
       if (addressFile !== undefined) writeAddressFile(addressFile, cluster, log);

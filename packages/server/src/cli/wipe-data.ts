@@ -4,16 +4,16 @@ import { join } from "node:path";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { printable } from "@pulsewire/tools/printable";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { currentFormat, FORMAT_FILE, RESTORE_FILE } from "../../cluster/data-folder/data-format.ts";
-import { lockFolder } from "../../cluster/data-folder/folder-lock.ts";
-import { deleteJournals } from "../../cluster/data-folder/journal-directory.ts";
-import { findJournals } from "../../cluster/data-folder/journal-location.ts";
-import { checkPorts } from "../../cluster/options/check-ports.ts";
-import { authenticatorOf } from "../../cluster/options/client-access.ts";
-import { resolveOptions } from "../../cluster/options/resolved-options.ts";
-import { journalDirectoryOf } from "../../cluster/options/storage-settings.ts";
-import { isContent } from "../../folder-content.ts";
-import type { ParsedStart } from "../command.ts";
+import { currentFormat, FORMAT_FILE, RESTORE_FILE } from "../cluster/data-folder/data-format.ts";
+import { lockFolder } from "../cluster/data-folder/folder-lock.ts";
+import { deleteJournals } from "../cluster/data-folder/journal-directory.ts";
+import { findJournals } from "../cluster/data-folder/journal-location.ts";
+import { checkPorts } from "../cluster/options/check-ports.ts";
+import { authenticatorOf } from "../cluster/options/client-access.ts";
+import { resolveOptions } from "../cluster/options/resolved-options.ts";
+import { journalDirectoryOf } from "../cluster/options/storage-settings.ts";
+import { isContent } from "../folder-content.ts";
+import type { ParsedStart } from "./command.ts";
 
 /** The files that mark a folder as a data directory. */
 const MARKERS: readonly string[] = [FORMAT_FILE, `${FORMAT_FILE}.new`, RESTORE_FILE];
@@ -21,12 +21,18 @@ const MARKERS: readonly string[] = [FORMAT_FILE, `${FORMAT_FILE}.new`, RESTORE_F
 /**
  * Empties a data directory before a start. Rejects without deleting anything if the folder has other content, if a server
  * uses it, or if a setting, a key or a port would prevent the start.
+ * @param flags The flags that ask for the deletion and that choose the folder, for error messages.
  */
-export async function wipeData(dataDir: string, options: ParsedStart, runtime: ServerRuntime): Promise<void> {
+export async function wipeData(
+  dataDir: string,
+  options: ParsedStart,
+  runtime: ServerRuntime,
+  flags: { wipe: string; folder: string },
+): Promise<void> {
   if (!existsSync(dataDir)) return;
   const cannotDelete = ({ code, message }: NodeJS.ErrnoException): never => {
     const advice = code === "ENOTDIR" ? "It must be a folder" : "Make it writable for this user";
-    throw new UsageError(printable(`--wipe-data: cannot empty ${dataDir}: ${message}. ${advice}`));
+    throw new UsageError(printable(`${flags.wipe}: cannot empty ${dataDir}: ${message}. ${advice}`));
   };
   const all = await readdir(dataDir).catch(cannotDelete);
   const names = all.filter(isContent);
@@ -34,7 +40,7 @@ export async function wipeData(dataDir: string, options: ParsedStart, runtime: S
   if (names.length === 0) return;
   if (!(await isDataDirectory(dataDir, names).catch(cannotDelete))) {
     const problem = `${dataDir} is not a data directory of Pulsewire, so nothing was deleted`;
-    throw new UsageError(printable(`--wipe-data: ${problem}. Choose another folder with --bookkeeper-dir`));
+    throw new UsageError(printable(`${flags.wipe}: ${problem}. Choose another folder with ${flags.folder}`));
   }
   await using _lock = await lockFolder(dataDir);
   await checkStart(options, runtime);

@@ -1,0 +1,60 @@
+import { type Clock, deferred } from "@pulsewire/runtime";
+import { printable } from "@pulsewire/tools/printable";
+import { EVERY_ADDRESS } from "../../cluster/options/resolved-options.ts";
+import type { RunningCluster } from "../../cluster/running-cluster.ts";
+import { addressesOf } from "../cluster-addresses.ts";
+import type { Foreground } from "../command.ts";
+import type { CommandLog } from "../command-log.ts";
+import { Application } from "./application.ts";
+import { retentionText } from "./retention.ts";
+import { watchStopRequests } from "./stop-requests.ts";
+
+export interface DevForegroundOptions {
+  /** The program and its arguments. Empty to run only the clusters. */
+  readonly command: readonly string[];
+  readonly json: boolean;
+  readonly clock: Clock;
+  readonly log: CommandLog;
+}
+
+/** Prints the URLs, and runs the command with those of the first cluster. Without a command, waits for a signal. */
+export function devForeground(clusters: readonly RunningCluster[], options: DevForegroundOptions): Foreground {
+  const { command, json, clock, log } = options;
+  const stopped = deferred<number>();
+  const requests = watchStopRequests(clock, {
+    stop: (signal) => (application === undefined ? stopped.resolve(0) : application.stop(signal)),
+    kill() {
+      if (application?.hasEnded === false) return application.kill();
+      application?.[Symbol.dispose]();
+      process.exit(130);
+    },
+  });
+  const [first] = clusters as [RunningCluster];
+  const addresses = Object.fromEntries(clusters.map((one) => [one.options.clusterName, addressesOf(one)]));
+  if (json) console.log(JSON.stringify(clusters.length === 1 ? addressesOf(first) : addresses));
+  else console.log([...clusters.flatMap(greeting), retentionText(first.options.settings)].join("\n"));
+  const variables = {
+    PULSEWIRE_URL: first.serviceUrl,
+    PULSEWIRE_ADMIN_URL: first.adminUrl,
+    PULSEWIRE_WEBSOCKET_URL: first.webSocketUrl,
+  };
+  const application = command.length === 0 ? undefined : new Application({ command, variables, clock, log });
+  return {
+    ended: application?.ended ?? stopped.promise,
+    [Symbol.dispose]() {
+      application?.[Symbol.dispose]();
+      requests[Symbol.dispose]();
+    },
+  };
+}
+
+function greeting({ options, serviceUrl, adminUrl, controlUrl }: RunningCluster): string[] {
+  const { host, dataDir } = options;
+  return [
+    printable(`Pulsewire is running for development, with its data in ${dataDir}.`),
+    `  Pulsar   ${serviceUrl}`,
+    `  Console  ${adminUrl}/console/`,
+    ...(controlUrl === undefined ? [] : [`  Control  ${controlUrl}`]),
+    ...(EVERY_ADDRESS.has(host) ? [`Listening on all addresses (${host}), so other machines can connect.`] : []),
+  ];
+}
