@@ -11,7 +11,7 @@ const FORMATS = ["text", "json"] as const;
 export interface CommandLog extends Logger {
   /** Prints why the command ends. The text form has no time, like the errors of other commands. */
   fatal(text: string): void;
-  /** Prints a pitfall as a warning. The text form has no time, because scripts look for lines that start with `Pitfall`. */
+  /** Prints a pitfall, or a notice of `dev`, as a warning. The text form has no time, because scripts look for lines that start with `Pitfall`. */
   pitfall(text: string): void;
 }
 

@@ -55,6 +55,7 @@ async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Pro
     await onReady?.(cluster);
     const end = await Promise.race([foreground.ended, cluster.lost.then((failure) => ({ failure }))]);
     if (typeof end === "number") return end;
+    if (end.failure === undefined) return 0;
     log.fatal("The server stops, because the cluster cannot start again:");
     return failed(end.failure, log.fatal);
   } finally {

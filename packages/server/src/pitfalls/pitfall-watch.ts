@@ -1,8 +1,9 @@
 import { isSystemTopic, type TopicName } from "@pulsewire/protocol";
 import { BoundedMap } from "@pulsewire/runtime";
 import type { PartitionedTopics } from "../broker/resources/partitioned-topics.ts";
+import type { SchemaRefusal } from "../broker/schemas/schema-admission.ts";
 import type { BrokerConsumer, Delivery } from "../broker/subscription/contracts.ts";
-import type { ClientObserver, OpenedConsumer } from "../broker/topic/client-observer.ts";
+import type { ClientObserver, OpenedConsumer, SchemaOffer } from "../broker/topic/client-observer.ts";
 import { isLastChunk } from "../broker/topic/publishing/deduplication-ids.ts";
 import type { AttachedProducer, Publication } from "../broker/topic/publishing/producer.ts";
 import type { Position } from "../managed-ledger/position.ts";
@@ -51,8 +52,11 @@ export interface PitfallWatchOptions extends SamplerContext, Pick<RuleContext, "
  * so that the cluster behaves as it does without it.
  */
 export class PitfallWatch implements ClientObserver, Disposable {
+  /** Whether production has the default retention of this cluster too. */
+  trustsDefaultRetention = true;
   readonly #sampler: MessageSampler;
-  readonly #rules: readonly Rule[];
+  readonly #context: RuleContext;
+  readonly #rules: Rule[];
   readonly #resizes: Disposable;
   readonly #found = new Map<string, Pitfall>();
   readonly #topics = new BoundedMap<SeenTopic>(REMEMBERED_MAX, forget);
@@ -64,11 +68,23 @@ export class PitfallWatch implements ClientObserver, Disposable {
     const { clock, loaded, partitionedTopics } = options;
     const sampler = new MessageSampler(options);
     this.#sampler = sampler;
-    this.#rules = RULES.map((rule) => rule({ clock, sampler, loaded, report: (found) => add(this.#found, found) }));
+    this.#context = {
+      clock,
+      sampler,
+      loaded,
+      trustsDefaultRetention: () => this.trustsDefaultRetention,
+      report: (found) => add(this.#found, found),
+    };
+    this.#rules = RULES.map((rule) => rule(this.#context));
     this.#resizes = partitionedTopics.watch((name) => {
       const topic = this.#topics.get(name);
       if (topic !== undefined) topic.resizedMs = clock.monotonicMs();
     });
+  }
+
+  /** Adds a rule, which sees the clients that open from now on. */
+  addRule(rule: (context: RuleContext) => Rule): void {
+    this.#rules.push(rule(this.#context));
   }
 
   /** Returns the findings: one for each code, topic and subscription. */
@@ -148,6 +164,10 @@ export class PitfallWatch implements ClientObserver, Disposable {
 
   answered(consumer: BrokerConsumer): void {
     for (const watch of this.#consumers.get(consumer) ?? []) watch.answered?.();
+  }
+
+  schemaOffered(offer: SchemaOffer, refusal: SchemaRefusal | undefined): void {
+    if (isWatched(offer.topic.name)) for (const rule of this.#rules) rule.schemaOffered?.(offer, refusal);
   }
 
   topicDeleted({ partitionedTopicName: name }: TopicName): void {

@@ -29,6 +29,8 @@ export interface EffectivePolicies extends RatePolicies {
   /** Seconds between two snapshots of the deduplication state. */
   deduplicationSnapshotSeconds: number;
   retention: RetentionPolicies;
+  /** Whether the retention comes from the topic or its namespace, and not from the settings. */
+  hasRetentionPolicy: boolean;
   ensembleSize: number;
   writeQuorum: number;
   ackQuorum: number;
@@ -210,6 +212,7 @@ function schemaPolicies(settings: BrokerSettings, namespace: Partial<Policies>, 
 type CleanupPolicies = Pick<
   EffectivePolicies,
   | "retention"
+  | "hasRetentionPolicy"
   | "messageTtlSeconds"
   | "subscriptionExpirationMinutes"
   | "backlogQuotas"
@@ -236,6 +239,7 @@ function cleanupPolicies(
         retentionTimeInMinutes: settings.defaultRetentionTimeInMinutes,
         retentionSizeInMB: settings.defaultRetentionSizeInMB,
       },
+    hasRetentionPolicy: Boolean(topic.retentionPolicies ?? namespace.retention_policies),
     messageTtlSeconds:
       topic.messageTTLInSeconds ?? namespace.message_ttl_in_seconds ?? settings.ttlDurationDefaultInSeconds,
     subscriptionExpirationMinutes:

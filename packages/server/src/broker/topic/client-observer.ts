@@ -1,7 +1,8 @@
-import type { CommandSubscribe, TopicName } from "@pulsewire/protocol";
+import type { CommandSubscribe, Schema, TopicName } from "@pulsewire/protocol";
 import type { Position } from "../../managed-ledger/position.ts";
+import { SchemaRefusal } from "../schemas/schema-admission.ts";
 import type { BrokerConsumer, Delivery } from "../subscription/contracts.ts";
-import type { AttachedProducer, Publication } from "./publishing/producer.ts";
+import type { AttachedProducer, ProducerSession, Publication } from "./publishing/producer.ts";
 import type { Topic } from "./topic.ts";
 
 /** A consumer that a client has opened. */
@@ -12,6 +13,16 @@ export interface OpenedConsumer {
   readonly subscription: string;
   /** Whether a persistent topic has created the subscription for this consumer. */
   readonly isNew: boolean;
+}
+
+/** A client's request to write or read a topic with a schema. */
+export interface SchemaOffer {
+  readonly topic: Topic;
+  readonly role: "producer" | "consumer";
+  /** Undefined if the client has none. */
+  readonly schema: Schema | undefined;
+  /** The same for all offers of one connection. */
+  readonly session: ProducerSession;
 }
 
 /** Observes what the clients of a broker do, on any transport. Its methods only read, and never throw. */
@@ -27,5 +38,22 @@ export interface ClientObserver {
   delivered(consumer: BrokerConsumer, deliveries: readonly Delivery[]): void;
   /** Called when a consumer acknowledges messages, or asks for them again. */
   answered(consumer: BrokerConsumer): void;
+  /** Called when the broker has accepted or refused a schema. */
+  schemaOffered(offer: SchemaOffer, refusal: SchemaRefusal | undefined): void;
   topicDeleted(topic: TopicName): void;
+}
+
+/** Returns a request that checks a schema, and reports its outcome to the observer. */
+export function observedOffer<T>(
+  observer: ClientObserver | undefined,
+  offer: SchemaOffer,
+  request: Promise<T>,
+): Promise<T> {
+  if (observer === undefined) return request;
+  request.then(
+    () => observer.schemaOffered(offer, undefined),
+    // The caller handles the rejection.
+    (error) => error instanceof SchemaRefusal && observer.schemaOffered(offer, error),
+  );
+  return request;
 }

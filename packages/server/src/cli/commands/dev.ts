@@ -18,15 +18,19 @@ export const dev: ServingCommand = {
     }
     const { args, command, resets, isDefaultFolder, json } = devArguments(given, process.env);
     const log = commandLog(args);
+    let addsRetention = true;
     return serve({
       args,
       env: process.env,
-      moreOptions: ({ settings }) => ({ settings: { ...DEV_RETENTION, ...settings } }),
+      moreOptions({ settings = {} }) {
+        addsRetention = Object.keys(DEV_RETENTION).some((name) => !(name in settings));
+        return { settings: { ...DEV_RETENTION, ...settings } };
+      },
       async beforeStart(options) {
         if (resets) await resetData(options, isDefaultFolder, runtime);
         await ignoreInGit(options);
       },
-      foreground: (clusters) => devForeground(clusters, { command, json, clock, log }),
+      foreground: (clusters) => devForeground(clusters, { command, json, addsRetention, clock, log }),
     });
   },
 };

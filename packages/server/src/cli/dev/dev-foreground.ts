@@ -6,6 +6,7 @@ import { addressesOf } from "../cluster-addresses.ts";
 import type { Foreground } from "../command.ts";
 import type { CommandLog } from "../command-log.ts";
 import { Application } from "./application.ts";
+import { Notices } from "./notices.ts";
 import { retentionText } from "./retention.ts";
 import { watchStopRequests } from "./stop-requests.ts";
 
@@ -13,13 +14,20 @@ export interface DevForegroundOptions {
   /** The program and its arguments. Empty to run only the clusters. */
   readonly command: readonly string[];
   readonly json: boolean;
+  /** Whether `dev` has added to the default retention, so that production lacks it. */
+  readonly addsRetention: boolean;
   readonly clock: Clock;
   readonly log: CommandLog;
 }
 
 /** Prints the URLs, and runs the command with those of the first cluster. Without a command, waits for a signal. */
 export function devForeground(clusters: readonly RunningCluster[], options: DevForegroundOptions): Foreground {
-  const { command, json, clock, log } = options;
+  const { command, json, addsRetention, clock, log } = options;
+  const notices = new Notices(clock, log.pitfall);
+  for (const cluster of clusters) {
+    notices.follow(cluster);
+    if (cluster.pitfallWatch !== undefined) cluster.pitfallWatch.trustsDefaultRetention = !addsRetention;
+  }
   const stopped = deferred<number>();
   const requests = watchStopRequests(clock, {
     stop: (signal) => (application === undefined ? stopped.resolve(0) : application.stop(signal)),
@@ -40,7 +48,7 @@ export function devForeground(clusters: readonly RunningCluster[], options: DevF
   };
   const application = command.length === 0 ? undefined : new Application({ command, variables, clock, log });
   return {
-    ended: application?.ended ?? stopped.promise,
+    ended: (application?.ended ?? stopped.promise).finally(() => notices.flush()),
     [Symbol.dispose]() {
       application?.[Symbol.dispose]();
       requests[Symbol.dispose]();

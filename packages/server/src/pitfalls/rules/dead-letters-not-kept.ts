@@ -1,11 +1,7 @@
 import { COMPACTION_CURSOR } from "@pulsewire/protocol";
-import { DEAD_LETTER_SUFFIX, LETTER } from "@pulsewire/protocol/letters";
 import { PersistentTopic } from "../../broker/topic/persistent-topic.ts";
-import { isLetter, type SeenMessage } from "../seen/seen.ts";
+import { isDeadLetter } from "../seen/dead-letter.ts";
 import type { Rule, RuleContext } from "./rule.ts";
-
-/** Words in the names that applications give to dead-letter topics. */
-const TELLING_NAME = /dlq|dlt|dead|fail|error|poison|park|reject/i;
 
 const HARM =
   "A dead letter was stored in a topic without a subscription and without retention. Pulsar will delete it before " +
@@ -15,18 +11,14 @@ const REMEDY =
   "initial_subscription_name in Python, InitialSubscriptionName in Go. Or give the topic a retention policy.";
 
 /** Finds dead letters that nothing keeps. A retry topic always has the subscription of its consumer. */
-export function deadLettersNotKept({ report }: RuleContext): Rule {
+export function deadLettersNotKept({ report, trustsDefaultRetention }: RuleContext): Rule {
   return {
     producer(seen, { topic }) {
       if (!(topic instanceof PersistentTopic)) return undefined;
-      const hasUsualName = seen.topic.name.endsWith(DEAD_LETTER_SUFFIX);
-      // A handler can pass the properties of a retried message on to its result.
-      const isDead = ({ metadata }: SeenMessage): boolean =>
-        isLetter(metadata) &&
-        (TELLING_NAME.test(topic.name.localName) || !metadata.properties.some(({ key }) => key === LETTER.retries));
       return {
-        read(messages) {
-          if (!(hasUsualName || messages.some(isDead)) || keepsMessages(topic)) return;
+        read(messages, publication) {
+          if (keepsMessages(topic, trustsDefaultRetention())) return;
+          if (!messages.some((message) => isDeadLetter(message, publication))) return;
           const { client } = seen;
           report({ code: "dead-letters-not-kept", topic: seen.topic.name, client, harm: HARM, remedy: REMEDY });
         },
@@ -35,10 +27,11 @@ export function deadLettersNotKept({ report }: RuleContext): Rule {
   };
 }
 
-function keepsMessages({ policies, subscriptions, isClosing }: PersistentTopic): boolean {
-  const { retention, replicationClusters } = policies;
+function keepsMessages({ policies, subscriptions, isClosing }: PersistentTopic, trustsDefault: boolean): boolean {
+  const { retention, hasRetentionPolicy, replicationClusters } = policies;
   // A closing topic no longer lists its subscriptions, and another cluster can have one.
   if (isClosing || replicationClusters.length > 1) return true;
-  if (retention.retentionTimeInMinutes !== 0 && retention.retentionSizeInMB !== 0) return true;
+  const retains = retention.retentionTimeInMinutes !== 0 && retention.retentionSizeInMB !== 0;
+  if (retains && (hasRetentionPolicy || trustsDefault)) return true;
   return [...subscriptions.values()].some(({ name, cursor }) => cursor.durable && name !== COMPACTION_CURSOR);
 }

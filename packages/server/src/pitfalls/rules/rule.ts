@@ -1,6 +1,7 @@
 import type { Clock, UnsettledMessage } from "@pulsewire/runtime";
+import type { SchemaRefusal } from "../../broker/schemas/schema-admission.ts";
 import type { Delivery } from "../../broker/subscription/contracts.ts";
-import type { OpenedConsumer } from "../../broker/topic/client-observer.ts";
+import type { OpenedConsumer, SchemaOffer } from "../../broker/topic/client-observer.ts";
 import type { AttachedProducer, Publication } from "../../broker/topic/publishing/producer.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
 import type { Position } from "../../managed-ledger/position.ts";
@@ -24,6 +25,8 @@ export interface RuleContext {
   readonly sampler: MessageSampler;
   /** Returns a topic or partition by its full name, if a broker has loaded it. */
   loaded(name: string): Topic | undefined;
+  /** Returns whether production has the default retention of this cluster too. */
+  trustsDefaultRetention(): boolean;
   /** Adds a finding that nothing can take back. Ignores one that is known. */
   report(pitfall: Pitfall): void;
 }
@@ -48,6 +51,7 @@ export interface ConsumerWatch {
 export interface Rule {
   producer?(seen: SeenProducer, producer: AttachedProducer): ProducerWatch | undefined;
   consumer?(seen: SeenConsumer, opened: OpenedConsumer): ConsumerWatch | undefined;
+  schemaOffered?(offer: SchemaOffer, refusal: SchemaRefusal | undefined): void;
   /** Called when what follows can be the work of another program, although it uses the same clients. */
   separatePrograms?(): void;
   /** Returns the findings that hold now, but that clients can still put right. */

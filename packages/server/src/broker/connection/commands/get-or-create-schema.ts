@@ -8,6 +8,7 @@ import {
   SchemaType,
 } from "@pulsewire/protocol";
 import { topicResource } from "../../auth/authorizer.ts";
+import { observedOffer } from "../../topic/client-observer.ts";
 import { toBrokerError } from "../../topic/to-broker-error.ts";
 import { admitProducerSchema } from "../../topic/topic-schemas.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
@@ -23,10 +24,12 @@ export async function handleGetOrCreateSchema(
     const topic = scalableTopicArgument(body.topic, connection.broker.settings);
     const pending = connection.authorized("PRODUCE", topicResource(topic));
     if (pending !== undefined) await pending;
-    await broker.topics.load(topic, "never");
+    const loaded = await broker.topics.load(topic, "never");
     const policies = await broker.policiesOf(topic);
     const schema = body.schema.type === SchemaType.None ? undefined : body.schema;
-    const schemaVersion = await admitProducerSchema(broker.resources.schemas, topic, schema, policies);
+    const offer = { topic: loaded, role: "producer", schema, session: connection.session } as const;
+    const admission = admitProducerSchema(broker.resources.schemas, topic, schema, policies);
+    const schemaVersion = await observedOffer(broker.observer, offer, admission);
     respond(connection, { requestId, schemaVersion });
   } catch (error) {
     const { code, message } = toBrokerError(error);

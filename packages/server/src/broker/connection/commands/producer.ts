@@ -16,6 +16,7 @@ import {
 import { topicResource } from "../../auth/authorizer.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { profileOf } from "../../settings/profiles.ts";
+import { observedOffer } from "../../topic/client-observer.ts";
 import type { AttachedProducer } from "../../topic/publishing/producer.ts";
 import { sourceClusterOf } from "../../topic/publishing/remote-producer.ts";
 import type { ProducerGrant } from "../../topic/topic.ts";
@@ -71,7 +72,7 @@ async function attach(connection: BrokerConnection, body: CommandProducer): Prom
   }
   if (subscription) await connection.authorized("SUBSCRIBE", { ...topicResource(name), subscription });
   const topic = await connection.broker.topics.load(name, "by-policy");
-  return topic.addProducer({
+  const granting = topic.addProducer({
     producerId: body.producerId,
     producerName: body.producerName ?? "",
     userProvidedName: (body.userProvidedProducerName ?? true) && (body.producerName ?? "") !== "",
@@ -84,6 +85,8 @@ async function attach(connection: BrokerConnection, body: CommandProducer): Prom
     initialSubscriptionName: body.initialSubscriptionName,
     session: connection.session,
   });
+  const offer = { topic, role: "producer", schema: body.schema, session: connection.session } as const;
+  return observedOffer(connection.broker.observer, offer, granting);
 }
 
 function accessModeOf({ broker }: BrokerConnection, { producerAccessMode: mode }: CommandProducer): ProducerAccessMode {

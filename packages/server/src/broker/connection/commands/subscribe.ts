@@ -14,6 +14,7 @@ import { BrokerError } from "../../broker-error.ts";
 import { whyForbiddenSubscription } from "../../resources/subscription-name.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
 import { profileOf } from "../../settings/profiles.ts";
+import { observedOffer } from "../../topic/client-observer.ts";
 import { PersistentTopic } from "../../topic/persistent-topic.ts";
 import { startOfSubscription } from "../../topic/subscribing/topic-positions.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
@@ -90,7 +91,8 @@ async function attach(connection: BrokerConnection, command: CommandSubscribe): 
   if (topic instanceof PersistentTopic && (command.durable ?? true))
     await connection.broker.scalable.segments.subscribeOthers(topic, subscription, startOfSubscription(request));
   const isNew = topic instanceof PersistentTopic && !topic.subscriptions.has(subscription);
-  const consumer = await topic.subscribe(request);
+  const offer = { topic, role: "consumer", schema: command.schema, session: connection.session } as const;
+  const consumer = await observedOffer(connection.broker.observer, offer, topic.subscribe(request));
   connection.broker.observer?.consumerOpened({ topic, consumer, command, subscription, isNew });
   return { topic, subscription, consumer };
 }

@@ -1,0 +1,64 @@
+import type { TopicName } from "@pulsewire/protocol";
+import { LETTER } from "@pulsewire/protocol/letters";
+import { withoutPartition } from "@pulsewire/protocol/topic-name";
+import { shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
+import type { Rule } from "../../pitfalls/rules/rule.ts";
+import { isDeadLetter } from "../../pitfalls/seen/dead-letter.ts";
+import type { MessageSampler } from "../../pitfalls/seen/message-sampler.ts";
+import { quoted } from "../../pitfalls/seen/names.ts";
+import { isLetter } from "../../pitfalls/seen/seen.ts";
+import type { LetterTopics } from "./letter-topics.ts";
+import { type PrintNotice, shownTopic } from "./notice.ts";
+
+/** Number of a producer's entries without a dead letter after which its batches are no longer opened. */
+const OTHER_ENTRIES_MAX = 100;
+const REASON_LENGTH_MAX = 300;
+
+export interface DeadLetterNoticeOptions {
+  readonly sampler: MessageSampler;
+  readonly letterTopics: LetterTopics;
+  readonly adminUrl: string;
+  readonly print: PrintNotice;
+}
+
+/** Prints each dead letter that a client stores, with its reason and a link to the console. */
+export function deadLetterNotices({ sampler, letterTopics, adminUrl, print }: DeadLetterNoticeOptions): Rule {
+  return {
+    producer(seen, { topic: { name } }) {
+      let others = 0;
+      return {
+        stored(publication, { ledgerId, entryId }) {
+          const { metadata, entry } = publication;
+          if (++others > OTHER_ENTRIES_MAX && !isLetter(metadata)) return;
+          sampler.read(entry, (messages) => {
+            for (const [index, message] of messages.entries()) {
+              if (!isDeadLetter(message, publication)) continue;
+              const properties = Object.fromEntries(message.metadata.properties.map(({ key, value }) => [key, value]));
+              others = 0;
+              letterTopics.add(properties[LETTER.topic], seen.topic.name);
+              const place = `${ledgerId}:${entryId}:${seen.partition}`;
+              const id = metadata.numMessagesInBatch === undefined ? place : `${place}:${index}`;
+              // The id of a chunked message names its first chunk too.
+              const hasId = (metadata.numChunksFromMsg ?? 1) <= 1;
+              print(seen.topic.name, [headline(name, properties), linkTo(adminUrl, name, hasId ? id : undefined)]);
+            }
+          });
+        },
+      };
+    },
+  };
+}
+
+function headline(topic: TopicName, properties: Readonly<Record<string, string>>): string {
+  const { [LETTER.topic]: origin, [LETTER.subscription]: subscription } = properties;
+  const from = origin === undefined ? "" : `, from ${shownTopic(withoutPartition(origin))}`;
+  const by = subscription === undefined ? "" : `, subscription ${quoted(subscription)}`;
+  const reason = shortErrorOf({ properties }) ?? properties.EXCEPTION ?? "its client gives no reason";
+  const short = reason.length > REASON_LENGTH_MAX ? `${reason.slice(0, REASON_LENGTH_MAX)}…` : reason;
+  return `Dead letter in ${shownTopic(topic.partitionedTopicName)}${from}${by}: ${short}`;
+}
+
+function linkTo(adminUrl: string, { partitionedTopicName: name }: TopicName, id: string | undefined): string {
+  const query = new URLSearchParams({ topic: name.replace(/^persistent:\/\//, ""), ...(id && { message: id }) });
+  return `${adminUrl}/console/topic/messages?${String(query).replace(/%(2F|3A)/g, decodeURIComponent)}`;
+}
