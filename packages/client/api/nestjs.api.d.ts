@@ -3,7 +3,7 @@ import { Observable } from 'rxjs';
 import { PulsarClient } from './index.js';
 import { M as MessageId } from './types-message-id.d.js';
 import { P as PulsarClientOptions } from './types-client-options.d.js';
-import { C as Consumer, H as HandlerContext, T as TransactionContext, a as ConsumerOptions, b as RunOptions } from './types-table-view-options.d.js';
+import { C as Consumer, H as HandlerContext, T as TransactionContext, a as ConsumerOptions, b as TopicDefinition, c as RunOptions } from './types-table-view-options.d.js';
 import { M as Message, T as Transaction, S as SendOptions, a as TransactionOptions } from './types-telemetry.d.js';
 import { LoggerService } from '@nestjs/common';
 import './types-authentication.d.js';
@@ -65,7 +65,7 @@ declare class PulsarRecord<T = unknown> {
     readonly options: PulsarRecordOptions;
     constructor(data: T, options?: PulsarRecordOptions);
 }
-interface PulsarHandlerOptions extends Partial<Omit<ConsumerOptions<unknown>, ReservedOption>>, Pick<RunOptions<unknown>, "concurrency" | "orderedByKey" | "onError" | "handlerTimeoutMs"> {
+interface PulsarHandlerOptions extends Partial<Omit<ConsumerOptions<unknown, TopicDefinition<unknown>>, ReservedOption>>, Pick<RunOptions<unknown>, "concurrency" | "orderedByKey" | "onError" | "handlerTimeoutMs"> {
     transaction?: boolean | TransactionOptions | undefined;
 }
 type ReservedOption = "topic" | "topics" | "topicsPattern" | "schema" | "messageListener";

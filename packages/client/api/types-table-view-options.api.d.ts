@@ -1,7 +1,115 @@
-import { T as Transaction, M as Message, a as TransactionOptions, P as ProducerMessage, B as BareMessage, S as SendOptions } from './types-telemetry.d.js';
+import { P as ProducerMessage, B as BareMessage, S as SendOptions, T as Transaction, M as Message, a as TransactionOptions } from './types-telemetry.d.js';
 import { S as Schema } from './types-schema.d.js';
-import { M as MessageId, a as CompressionName } from './types-message-id.d.js';
+import { a as CompressionName, M as MessageId } from './types-message-id.d.js';
 import { P as PulsarError } from './types-authentication.d.js';
+interface EncryptionKeyInfo {
+    readonly key: string | Uint8Array;
+    readonly passphrase?: string | undefined;
+    readonly metadata?: Readonly<Record<string, string>> | undefined;
+}
+interface CryptoKeyReader {
+    getPublicKey?(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyInfo | Promise<EncryptionKeyInfo>;
+    getPrivateKey?(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyInfo | Promise<EncryptionKeyInfo>;
+}
+interface FixedKeys {
+    publicKeys?: Readonly<Record<string, string | Uint8Array>> | undefined;
+    privateKeys?: Readonly<Record<string, string | Uint8Array>> | undefined;
+    passphrase?: string | undefined;
+}
+declare function fixedKeys(keys: FixedKeys): CryptoKeyReader;
+type ProducerCryptoFailureAction = "FAIL" | "SEND";
+interface ProducerPayloadOptions {
+    compressionType?: CompressionName | undefined;
+    chunkingEnabled?: boolean | undefined;
+    chunkMaxMessageSize?: number | undefined;
+    encryptionKeys?: readonly string[] | undefined;
+    cryptoKeyReader?: CryptoKeyReader | undefined;
+    cryptoFailureAction?: ProducerCryptoFailureAction | undefined;
+}
+interface ProducerStats {
+    readonly messagesSent: number;
+    readonly duplicates?: number | undefined;
+    readonly bytesSent: number;
+    readonly sendsFailed: number;
+    readonly pendingMessages: number;
+    readonly messagesPerSecond: number;
+    readonly bytesPerSecond: number;
+    readonly latencyMs: {
+        readonly p50: number;
+        readonly p75: number;
+        readonly p95: number;
+        readonly p99: number;
+        readonly p999: number;
+        readonly max: number;
+    };
+}
+type CallbackArgument = number | string | boolean;
+interface Producer<T = Uint8Array> extends AsyncDisposable {
+    readonly topic: string;
+    readonly producerName: string;
+    readonly lastSequenceId: number;
+    readonly isConnected: boolean;
+    readonly numberOfPartitions: number;
+    stats(): ProducerStats;
+    send(message: ProducerMessage<T> | BareMessage<T> | (T & ProducerMessage<T>), options?: (SendOptions & object) | CallbackArgument): Promise<MessageId>;
+    flush(): Promise<void>;
+    close(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
+}
+interface ProducerInterceptor {
+    eligible?(message: ProducerMessage<unknown>): boolean;
+    beforeSend?(producer: Producer<unknown>, message: ProducerMessage<unknown>): ProducerMessage<unknown> | undefined;
+    onSendAcknowledgement?(producer: Producer<unknown>, message: ProducerMessage<unknown>, messageId: MessageId | undefined, error: PulsarError | undefined): void;
+    onPartitionsChange?(topic: string, partitions: number): void;
+    close?(): void;
+}
+type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
+type MessageRoutingMode = "RoundRobinPartition" | "SinglePartition" | "CustomPartition";
+type HashingScheme = "JavaStringHash" | "Murmur3_32Hash" | "BoostHash" | "CppStringHash";
+type MessageRouter = (message: ProducerMessage, partitions: number) => number;
+interface ProducerOptions<T = Uint8Array, Topic = string> extends ProducerPayloadOptions {
+    topic: Topic;
+    producerName?: string | undefined;
+    properties?: Readonly<Record<string, string>> | undefined;
+    sendTimeoutMs?: number | undefined;
+    maxPendingMessages?: number | undefined;
+    maxPendingMessagesAcrossPartitions?: number | undefined;
+    blockIfQueueFull?: boolean | undefined;
+    queueFullGraceMs?: number | undefined;
+    batchingEnabled?: boolean | undefined;
+    batchingMaxMessages?: number | undefined;
+    batchingMaxBytes?: number | undefined;
+    batchingMaxPublishDelayMs?: number | undefined;
+    batchingType?: "Default" | "KeyBased" | undefined;
+    messageRoutingMode?: MessageRoutingMode | undefined;
+    messageRouter?: MessageRouter | undefined;
+    hashingScheme?: HashingScheme | undefined;
+    accessMode?: ProducerAccessModeName | undefined;
+    initialSequenceId?: number | undefined;
+    initialSubscriptionName?: string | undefined;
+    autoUpdatePartitions?: boolean | undefined;
+    interceptors?: readonly ProducerInterceptor[] | undefined;
+    autoUpdatePartitionsIntervalMs?: number | undefined;
+    lazyStartPartitionedProducers?: boolean | undefined;
+    schema?: Schema<T, unknown> | undefined;
+}
+type TopicProducerOptions = Omit<ProducerOptions, "topic" | "schema" | "initialSequenceId">;
+interface TopicDefinitionOptions<T = Uint8Array, R = T> extends TopicProducerOptions {
+    schema?: Schema<T, R> | undefined;
+    key?: ((value: T) => string | Uint8Array) | undefined;
+}
+interface TopicDefinition<T = Uint8Array, R = T> {
+    readonly kind: "TopicDefinition";
+    readonly name: string;
+    readonly schema: Schema<T, R> | undefined;
+    readonly key: ((value: T) => string | Uint8Array) | undefined;
+    readonly options: Readonly<TopicProducerOptions>;
+    toString(): string;
+}
+type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
+type TopicToRead<T> = string | TopicDefinition<never, T>;
+type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
+declare function defineTopic<T = Uint8Array, R = T>(name: string, options?: TopicDefinitionOptions<T, R>): TopicDefinition<T, R>;
 interface ConsumerStats {
     readonly messagesReceived: number;
     readonly bytesReceived: number;
@@ -134,10 +242,10 @@ interface ConsumerInterceptor {
     onPartitionsChange?(topic: string, partitions: number): void;
     close?(): void;
 }
-interface DeadLetterPolicy {
+interface DeadLetterPolicy<Topic = string> {
     maxRedeliverCount: number;
-    deadLetterTopic?: string | undefined;
-    retryLetterTopic?: string | undefined;
+    deadLetterTopic?: Topic | undefined;
+    retryLetterTopic?: Topic | undefined;
     initialSubscriptionName?: string | undefined;
     keepLetters?: boolean | undefined;
     reason?: boolean | ((text: string, error: unknown) => string | undefined) | undefined;
@@ -159,21 +267,6 @@ interface StickyPolicy extends OutOfOrderDelivery {
     mode: "Sticky";
     ranges: readonly (readonly [first: number, last: number])[];
 }
-interface EncryptionKeyInfo {
-    readonly key: string | Uint8Array;
-    readonly passphrase?: string | undefined;
-    readonly metadata?: Readonly<Record<string, string>> | undefined;
-}
-interface CryptoKeyReader {
-    getPublicKey?(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyInfo | Promise<EncryptionKeyInfo>;
-    getPrivateKey?(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyInfo | Promise<EncryptionKeyInfo>;
-}
-interface FixedKeys {
-    publicKeys?: Readonly<Record<string, string | Uint8Array>> | undefined;
-    privateKeys?: Readonly<Record<string, string | Uint8Array>> | undefined;
-    passphrase?: string | undefined;
-}
-declare function fixedKeys(keys: FixedKeys): CryptoKeyReader;
 type ConsumerCryptoFailureAction = "FAIL" | "DISCARD" | "CONSUME";
 interface ConsumerPayloadOptions {
     maxPendingChunkedMessage?: number | undefined;
@@ -219,7 +312,7 @@ interface ConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerPayloa
     ackTimeoutRedeliveryBackoff?: RedeliveryBackoff | undefined;
     negativeAckRedeliveryDelayMs?: number | undefined;
     negativeAckRedeliveryBackoff?: RedeliveryBackoff | undefined;
-    deadLetterPolicy?: DeadLetterPolicy | undefined;
+    deadLetterPolicy?: DeadLetterPolicy<string | (Topic extends string ? never : TopicDefinition<never, unknown>)> | undefined;
     retryEnable?: boolean | undefined;
     keySharedPolicy?: KeySharedPolicy | undefined;
     priorityLevel?: number | undefined;
@@ -240,99 +333,6 @@ interface ConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerPayloa
     onGap?: ((gap: Gap) => unknown) | undefined;
     autoUpdatePartitionsIntervalMs?: number | undefined;
 }
-interface ProducerStats {
-    readonly messagesSent: number;
-    readonly duplicates?: number | undefined;
-    readonly bytesSent: number;
-    readonly sendsFailed: number;
-    readonly pendingMessages: number;
-    readonly messagesPerSecond: number;
-    readonly bytesPerSecond: number;
-    readonly latencyMs: {
-        readonly p50: number;
-        readonly p75: number;
-        readonly p95: number;
-        readonly p99: number;
-        readonly p999: number;
-        readonly max: number;
-    };
-}
-type CallbackArgument = number | string | boolean;
-interface Producer<T = Uint8Array> extends AsyncDisposable {
-    readonly topic: string;
-    readonly producerName: string;
-    readonly lastSequenceId: number;
-    readonly isConnected: boolean;
-    readonly numberOfPartitions: number;
-    stats(): ProducerStats;
-    send(message: ProducerMessage<T> | BareMessage<T> | (T & ProducerMessage<T>), options?: (SendOptions & object) | CallbackArgument): Promise<MessageId>;
-    flush(): Promise<void>;
-    close(): Promise<void>;
-    [Symbol.asyncDispose](): Promise<void>;
-}
-type ProducerCryptoFailureAction = "FAIL" | "SEND";
-interface ProducerPayloadOptions {
-    compressionType?: CompressionName | undefined;
-    chunkingEnabled?: boolean | undefined;
-    chunkMaxMessageSize?: number | undefined;
-    encryptionKeys?: readonly string[] | undefined;
-    cryptoKeyReader?: CryptoKeyReader | undefined;
-    cryptoFailureAction?: ProducerCryptoFailureAction | undefined;
-}
-interface ProducerInterceptor {
-    eligible?(message: ProducerMessage<unknown>): boolean;
-    beforeSend?(producer: Producer<unknown>, message: ProducerMessage<unknown>): ProducerMessage<unknown> | undefined;
-    onSendAcknowledgement?(producer: Producer<unknown>, message: ProducerMessage<unknown>, messageId: MessageId | undefined, error: PulsarError | undefined): void;
-    onPartitionsChange?(topic: string, partitions: number): void;
-    close?(): void;
-}
-type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
-type MessageRoutingMode = "RoundRobinPartition" | "SinglePartition" | "CustomPartition";
-type HashingScheme = "JavaStringHash" | "Murmur3_32Hash" | "BoostHash" | "CppStringHash";
-type MessageRouter = (message: ProducerMessage, partitions: number) => number;
-interface ProducerOptions<T = Uint8Array, Topic = string> extends ProducerPayloadOptions {
-    topic: Topic;
-    producerName?: string | undefined;
-    properties?: Readonly<Record<string, string>> | undefined;
-    sendTimeoutMs?: number | undefined;
-    maxPendingMessages?: number | undefined;
-    maxPendingMessagesAcrossPartitions?: number | undefined;
-    blockIfQueueFull?: boolean | undefined;
-    queueFullGraceMs?: number | undefined;
-    batchingEnabled?: boolean | undefined;
-    batchingMaxMessages?: number | undefined;
-    batchingMaxBytes?: number | undefined;
-    batchingMaxPublishDelayMs?: number | undefined;
-    batchingType?: "Default" | "KeyBased" | undefined;
-    messageRoutingMode?: MessageRoutingMode | undefined;
-    messageRouter?: MessageRouter | undefined;
-    hashingScheme?: HashingScheme | undefined;
-    accessMode?: ProducerAccessModeName | undefined;
-    initialSequenceId?: number | undefined;
-    initialSubscriptionName?: string | undefined;
-    autoUpdatePartitions?: boolean | undefined;
-    interceptors?: readonly ProducerInterceptor[] | undefined;
-    autoUpdatePartitionsIntervalMs?: number | undefined;
-    lazyStartPartitionedProducers?: boolean | undefined;
-    schema?: Schema<T, unknown> | undefined;
-}
-type TopicProducerOptions = Omit<ProducerOptions, "topic" | "schema" | "initialSequenceId">;
-interface TopicDefinitionOptions<T = Uint8Array, R = T> extends TopicProducerOptions {
-    schema?: Schema<T, R> | undefined;
-    key?: ((value: T) => string | Uint8Array) | undefined;
-}
-interface TopicDefinition<T = Uint8Array, R = T> {
-    readonly kind: "TopicDefinition";
-    readonly name: string;
-    readonly schema: Schema<T, R> | undefined;
-    readonly key: ((value: T) => string | Uint8Array) | undefined;
-    readonly options: Readonly<TopicProducerOptions>;
-    toString(): string;
-}
-type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
-type TopicToRead<T> = string | TopicDefinition<never, T>;
-type ValueToSend<T> = [T | Extract<BareMessage<T>, string>][T extends unknown ? 0 : never];
-declare function defineTopic<T = Uint8Array, R = T>(name: string, options?: TopicDefinitionOptions<T, R>): TopicDefinition<T, R>;
 interface Reader<T = Uint8Array> extends AsyncDisposable, AsyncIterable<Message<T>> {
     readonly topic: string;
     readonly position: string;
@@ -382,4 +382,4 @@ interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPaylo
     autoUpdatePartitionsIntervalMs?: number | undefined;
 }
 export { defineTopic as aa, fixedKeys as ab, multiplierRedeliveryBackoff as ac };
-export type { SeekOptions as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, PauseOptions as J, KeySharedPolicy as K, ProducerAccessModeName as L, MessageHandler as M, ProducerCryptoFailureAction as N, ProducerInterceptor as O, Producer as P, ProducerStats as Q, Reader as R, ReaderSettings as S, TransactionContext as T, ReaderStart as U, ValueToSend as V, ReceiveOptions as W, ReconsumeOptions as X, RedeliveryBackoff as Y, RunBatchesOptions as Z, SeekFunction as _, ConsumerOptions as a, SeekPosition as a0, StickyPolicy as a1, SubscriptionMode as a2, SubscriptionTopicsMode as a3, SubscriptionType as a4, TopicDefinition as a5, TopicDefinitionOptions as a6, TopicProducerOptions as a7, TransactionalOptions as a8, UnsubscribeOptions as a9, RunOptions as b, ProducerOptions as c, TopicToWrite as d, TopicToRead as e, ReaderOptions as f, TableViewOptions as g, CloseResult as h, CloseOptions as i, AutoSplitPolicy as j, BatchHandler as k, BatchReceivePolicy as l, CircuitBreakerOptions as m, ConsumerCryptoFailureAction as n, ConsumerEventListener as o, ConsumerInterceptor as p, ConsumerStats as q, CryptoKeyReader as r, DeadLetterPolicy as s, FailureDecision as t, FixedKeys as u, HashingScheme as v, MessageListener as w, MessageRouter as x, MessageRoutingMode as y, MultiplierBackoffOptions as z };
+export type { SeekFunction as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, MultiplierBackoffOptions as J, KeySharedPolicy as K, PauseOptions as L, MessageHandler as M, ProducerAccessModeName as N, ProducerCryptoFailureAction as O, Producer as P, ProducerInterceptor as Q, Reader as R, ProducerStats as S, TransactionContext as T, ReaderSettings as U, ValueToSend as V, ReaderStart as W, ReceiveOptions as X, ReconsumeOptions as Y, RedeliveryBackoff as Z, RunBatchesOptions as _, ConsumerOptions as a, SeekOptions as a0, SeekPosition as a1, StickyPolicy as a2, SubscriptionMode as a3, SubscriptionTopicsMode as a4, SubscriptionType as a5, TopicDefinitionOptions as a6, TopicProducerOptions as a7, TransactionalOptions as a8, UnsubscribeOptions as a9, TopicDefinition as b, RunOptions as c, ProducerOptions as d, TopicToWrite as e, TopicToRead as f, ReaderOptions as g, TableViewOptions as h, CloseResult as i, CloseOptions as j, AutoSplitPolicy as k, BatchHandler as l, BatchReceivePolicy as m, CircuitBreakerOptions as n, ConsumerCryptoFailureAction as o, ConsumerEventListener as p, ConsumerInterceptor as q, ConsumerStats as r, CryptoKeyReader as s, DeadLetterPolicy as t, FailureDecision as u, FixedKeys as v, HashingScheme as w, MessageListener as x, MessageRouter as y, MessageRoutingMode as z };

@@ -299,7 +299,7 @@ describe("an admin client", () => {
       [() => admin.topics.delete("t", wrong(true)), /delete accepts an object with .*force, not true/],
       [() => admin.subscriptions.delete("t", "s", wrong({ force: "yes" })), /force must be true or false/],
       [() => admin.topics.partitionedStats("t", wrong({ perPartitions: false })), /did you mean perPartition/],
-      [() => admin.tenants.list({ timeoutMs: 0 }), /timeoutMs must be a whole number of at least 1/],
+      [() => admin.tenants.list({ timeoutMs: 0 }), /timeoutMs must be at least 1/],
       [() => admin.tenants.list({ signal: wrong({}) }), /signal must be an AbortSignal/],
       [() => admin.request("GET", "/x", wrong({ params: {} })), /no option "params"/],
     ] as const) {

@@ -7,7 +7,7 @@ import {
   NetworkError,
 } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, toPulsarError } from "../errors/errors.ts";
-import { checkSecretOptions, optionalText, text, wholeNumber } from "../options/check-options.ts";
+import { checkSecretOptions, duration, optionalText, text } from "../options/check-options.ts";
 import { checkTls, openTls } from "../options/check-tls.ts";
 import type { Authentication } from "./authentication.ts";
 import { pathOf, readText } from "./authentication-files.ts";
@@ -131,7 +131,7 @@ function resolve(options: OAuth2Options): OAuth2Options {
   if (optionalText("wellKnownMetadataPath", options.wellKnownMetadataPath)?.startsWith("/.well-known/") === false) {
     throw new InvalidConfigurationError("wellKnownMetadataPath must start with /.well-known/");
   }
-  return { ...options, timeoutMs: wholeNumber("timeoutMs", timeoutMs, 10_000, 1) };
+  return { ...options, timeoutMs: duration("timeoutMs", timeoutMs, 10_000, 1) };
 }
 
 /** Returns whether the issuer gets a certificate, which can replace the secret. */

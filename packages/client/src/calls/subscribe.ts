@@ -1,14 +1,16 @@
+import { ServerError } from "@pulsewire/protocol";
 import { ConsumerEngine } from "../consuming/consumer-engine.ts";
 import { openConsumer } from "../consuming/open-consumer.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
+import { slashWarning } from "../consuming/options/letter-options.ts";
 import { resolveConsumerOptions } from "../consuming/options/resolve-consumer-options.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
 import { MatchingTopics } from "../consuming/subscription/topics/matching-topics.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import { SubscriptionQueue } from "../consuming/subscription-queue.ts";
 import type { ClientCore } from "../core/client-core.ts";
-import { AlreadyClosedError } from "../errors/errors.ts";
+import { AlreadyClosedError, ServerResponseError } from "../errors/errors.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import { SEGMENT_SUPPORT } from "../scalable/segment-support.ts";
 import { openLetterProducer } from "./producers.ts";
@@ -25,6 +27,8 @@ export function subscribe<T>(
     const starred = resolved.topics.find((topic) => topic.includes("*"));
     if (starred)
       core.context.warnings.once(`${starred} is the name of one topic; pass a pattern as topicsPattern`, "*");
+    const slash = slashWarning(options.deadLetterPolicy, resolved);
+    if (slash !== undefined) core.context.warnings.once(slash);
     core.subscriptions ??= new SubscriptionQueue(core.runtime.clock);
     const opening = core.subscriptions.open(resolved, (onClosed) =>
       openConsumer(core.context, resolved, {
@@ -33,7 +37,7 @@ export function subscribe<T>(
         matching: resolved.topicsPattern && new MatchingTopics(core.context, resolved, resolved.topicsPattern),
         createEngine: (parts) =>
           new ConsumerEngine(parts, {
-            openLetterProducer: (letters) => openLetterProducer(core, letters),
+            openLetterProducer: (letters, rest) => openLetterProducer(core, letters, rest),
             beginTransaction: (timeoutMs) => beginTransaction(core, timeoutMs),
           }),
         onListening: core.onListening,
@@ -43,7 +47,7 @@ export function subscribe<T>(
         },
       }),
     );
-    const consumer = await core.track(opening);
+    const consumer = await core.track(opening.catch(explainBusy));
     if (!core.isClosing) return consumer;
     await consumer.close();
     throw new AlreadyClosedError("the client has begun to close in the meantime");
@@ -52,4 +56,12 @@ export function subscribe<T>(
     () => core.call(open),
     (consumer) => consumer,
   ) as Promise<Consumer<T>>;
+}
+
+/** Adds the remedy to the refusal of a second consumer. Exclusive is the default, so few applications have chosen it. */
+function explainBusy(error: unknown): never {
+  const isBusy = error instanceof ServerResponseError && error.code === "ConsumerBusy";
+  if (!isBusy || !error.message.includes("Exclusive consumer is already connected")) throw error;
+  const advice = 'to run several consumers, give all of them type: "Shared", "Key_Shared" or "Failover"';
+  throw new ServerResponseError(ServerError.ConsumerBusy, `${error.message.replace("ConsumerBusy: ", "")}; ${advice}`);
 }

@@ -110,7 +110,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     const source = this.#partitions;
     const hooks = new ConsumerHooks(this, options, context);
     this.#hooks = hooks;
-    const inbox = new Inbox(context, { subscription, hooks, source });
+    const startsAtLatest = !options.isReader && options.initialPosition === "Latest";
+    const inbox = new Inbox(context, { subscription, hooks, source, startsAtLatest });
     this.#inbox = inbox;
     this.#engine = parts.createEngine?.({
       context,

@@ -37,6 +37,11 @@ export interface AttachTarget {
   readonly subscription?: string;
   /** Registers with the broker. Rejects with a `PulsarError`. */
   attach(connection: Connection): Promise<void>;
+  /**
+   * Returns whether the target takes a connection without registering, until `wake` is called. It is only asked while no
+   * call waits, and then counts as attached.
+   */
+  rests?(connection: Connection): boolean;
   /** Returns whether a call of the application waits for the target, which keeps the delays short. */
   isAwaited(): boolean;
   /** Returns the time in ms until the first of those calls times out, if they have a time limit. */
@@ -194,6 +199,13 @@ export class Attachment {
     this.#wait(directly ? 0 : this.#backoff.nextMs(this.#isAwaited));
   }
 
+  /** Attaches a target that rests. Resolves after the first attempt, whatever its result. */
+  wake(): Promise<void> {
+    this.#reporter.disconnected(connectionLost("it is needed again"), true);
+    this.#state = { kind: "attaching" };
+    return this.#attempt();
+  }
+
   /** Shortens the current delay, because a call has begun to wait for the target. `isFirst` tells that no other one does. */
   retrySoon(isFirst = false): void {
     this.#backoff.hurry(isFirst);
@@ -303,16 +315,17 @@ export class Attachment {
       this.#throwIfMoved(generation);
       this.#missed = undefined;
       this.#migrated = deferred();
-      await Promise.race([this.#target.attach(connection), this.#migrated.promise]);
+      const rests = !this.#isAwaited && this.#target.rests?.(connection) === true;
+      if (!rests) await Promise.race([this.#target.attach(connection), this.#migrated.promise]);
       if (this.ended) return;
       this.#throwIfMoved(generation);
       if (this.#missed !== undefined) throw this.#missed;
       this.#state = { kind: "attached", connection };
       this.#attachedAtMs = this.#context.runtime.clock.monotonicMs();
       this.#everAttached = true;
-      this.#migrating = false;
+      this.#migrating &&= rests;
       // A cluster that accepts a producer has kept its topic.
-      if (this.#startUrl === undefined && this.#target.subscription === undefined)
+      if (!rests && this.#startUrl === undefined && this.#target.subscription === undefined)
         this.#context.lookup.setCluster(this.#target.topic, undefined);
       this.onAccepted();
       this.#reporter.connected();

@@ -16,7 +16,7 @@ import {
   toPulsarError,
 } from "../errors/errors.ts";
 import { outageOf } from "../errors/outage.ts";
-import { checkOptions, wholeNumber } from "../options/check-options.ts";
+import { checkOptions, duration } from "../options/check-options.ts";
 import type { Transaction, TransactionOptions, TransactionState } from "../transactions/transaction.ts";
 import type { TransactionId } from "../transactions/transaction-id.ts";
 import type { TransactionCoordinators } from "./transaction-coordinators.ts";
@@ -187,13 +187,19 @@ export class CoordinatedTransaction implements Transaction {
     return this.#take(() => send(this.join(topic)), this.#later > 0);
   }
 
-  /** Accepts a message that has to wait before it is routed. `commit` waits for it, and `produce` then still takes it. */
-  produceLater<T>(send: () => Promise<T>): Promise<T> {
-    return this.#take(() => {
-      const sent = send();
-      this.#later++;
-      return sent.finally(() => this.#later--);
-    }, false);
+  /**
+   * Accepts a message that has to wait before it is routed. `commit` waits for it, and `produce` then still takes it.
+   * @param mayBeAccepted Whether an earlier wait can already have accepted the message.
+   */
+  produceLater<T>(send: () => Promise<T>, mayBeAccepted = false): Promise<T> {
+    return this.#take(
+      () => {
+        const sent = send();
+        this.#later++;
+        return sent.finally(() => this.#later--);
+      },
+      mayBeAccepted && this.#later > 0,
+    );
   }
 
   /**
@@ -330,5 +336,5 @@ export class CoordinatedTransaction implements Transaction {
 /** Returns the timeout in ms, or the default. Throws `InvalidConfigurationError` for an invalid timeout. */
 export function resolveTransactionTimeout(options: TransactionOptions | undefined, what = "newTransaction"): number {
   checkOptions(what, options, { timeoutMs: true });
-  return wholeNumber("timeoutMs", options?.timeoutMs, 60_000, 1);
+  return duration("timeoutMs", options?.timeoutMs, 60_000, 1);
 }

@@ -9,6 +9,7 @@ import { type ClientLogger, clientLogger } from "../kit/client-logger.ts";
 import type { Telemetry } from "../observability/telemetry.ts";
 import {
   checkObject,
+  duration,
   knownOptions,
   optionalFunction,
   optionalText,
@@ -187,9 +188,9 @@ export function resolveClientOptions(o: PulsarClientOptions): ResolvedClientOpti
     serviceUrl,
     serviceUrlProvider: provider,
     authentication: checkAuthentication(o.authentication),
-    operationTimeoutMs: wholeNumber("operationTimeoutMs", o.operationTimeoutMs, 30_000, 1),
-    connectionTimeoutMs: wholeNumber("connectionTimeoutMs", o.connectionTimeoutMs, 10_000, 1),
-    keepAliveIntervalMs: wholeNumber("keepAliveIntervalMs", o.keepAliveIntervalMs, 30_000),
+    operationTimeoutMs: duration("operationTimeoutMs", o.operationTimeoutMs, 30_000, 1),
+    connectionTimeoutMs: duration("connectionTimeoutMs", o.connectionTimeoutMs, 10_000, 1),
+    keepAliveIntervalMs: duration("keepAliveIntervalMs", o.keepAliveIntervalMs, 30_000),
     backoff: resolveBackoff(o),
     connectionsPerBroker: wholeNumber("connectionsPerBroker", o.connectionsPerBroker, 1, 1),
     maxLookupRedirects: wholeNumber("maxLookupRedirects", o.maxLookupRedirects, 20),
@@ -198,7 +199,7 @@ export function resolveClientOptions(o: PulsarClientOptions): ResolvedClientOpti
     memoryLimitBytes: wholeNumber("memoryLimitBytes", o.memoryLimitBytes, 64 * 1024 * 1024),
     maxMessageSizeBytes: wholeNumber("maxMessageSizeBytes", o.maxMessageSizeBytes, 128 * 1024 * 1024, 1024),
     maxPartitions: wholeNumber("maxPartitions", o.maxPartitions, 10_000, 1),
-    producerIdleTimeoutMs: wholeNumber("producerIdleTimeoutMs", o.producerIdleTimeoutMs, 60_000),
+    producerIdleTimeoutMs: duration("producerIdleTimeoutMs", o.producerIdleTimeoutMs, 60_000),
     listenerName: optionalText("listenerName", o.listenerName),
     tls: checkTls(o.tls),
     logger: clientLogger(checkLogger(o.logger), {
@@ -210,8 +211,8 @@ export function resolveClientOptions(o: PulsarClientOptions): ResolvedClientOpti
 }
 
 function resolveBackoff(o: PulsarClientOptions): ResolvedClientOptions["backoff"] {
-  const maxMs = wholeNumber("maxBackoffIntervalMs", o.maxBackoffIntervalMs, 60_000, 1);
-  const initialMs = wholeNumber("startingBackoffIntervalMs", o.startingBackoffIntervalMs, Math.min(100, maxMs), 1);
+  const maxMs = duration("maxBackoffIntervalMs", o.maxBackoffIntervalMs, 60_000, 1);
+  const initialMs = duration("startingBackoffIntervalMs", o.startingBackoffIntervalMs, Math.min(100, maxMs), 1);
   if (initialMs <= maxMs) return { initialMs, maxMs };
   throw new InvalidConfigurationError(
     `startingBackoffIntervalMs (${initialMs}) must not exceed maxBackoffIntervalMs (${maxMs})`,

@@ -199,7 +199,8 @@ export type ServerErrorName =
    * The topic's compatibility strategy rejects the schema, or the topic requires one.
    * @retry no
    * @remedy Make added fields optional or give them a default, and keep the required fields and their types. For any
-   * other change, use a new topic. `pulsewire schema get TOPIC` shows the topic's schema.
+   * other change, use a new topic. `pulsewire schema get TOPIC` shows the topic's schema. In development, you can start
+   * afresh: stop the topic's old consumers, and delete it with its messages by `pulsewire topics delete TOPIC --force`.
    */
   | "IncompatibleSchema"
   /**

@@ -72,7 +72,7 @@ export function outageOf(thrown: unknown, withSends = false): Outage | undefined
     }
     const retryAfterMs = members[0]?.retryAfterMs;
     return typeof retryAfterMs === "number" && retryAfterMs > 0 && retryAfterMs <= RETRY_AFTER_MS_MAX
-      ? { retryAfterMs }
+      ? { retryAfterMs: Math.ceil(retryAfterMs) }
       : {};
   };
   return findInCauses(thrown, read) ?? undefined;

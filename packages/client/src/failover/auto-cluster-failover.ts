@@ -2,7 +2,7 @@ import type { ClientTlsOptions, Timer } from "@pulsewire/runtime";
 import { type Authentication, checkAuthentication } from "../auth/authentication.ts";
 import { parseServiceUrl } from "../connection/service-url.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
-import { describeSecret, knownOptions, text, wholeNumber } from "../options/check-options.ts";
+import { delay, describeSecret, duration, knownOptions, text } from "../options/check-options.ts";
 import { checkTls, openTls } from "../options/check-tls.ts";
 import type { ServiceChoice, ServiceUrlControl, ServiceUrlProvider } from "./service-url-provider.ts";
 
@@ -71,9 +71,9 @@ export function autoClusterFailover(options: AutoClusterFailoverOptions): Servic
     tls: certificates[serviceUrl],
   }));
   return new AutoClusterFailover([{ serviceUrl: primary, authentication, tls }, ...others], {
-    failoverDelayMs: wholeNumber("failoverDelayMs", options.failoverDelayMs, 30_000),
-    switchBackDelayMs: wholeNumber("switchBackDelayMs", options.switchBackDelayMs, 60_000),
-    checkIntervalMs: wholeNumber("checkIntervalMs", options.checkIntervalMs, 30_000, 1),
+    failoverDelayMs: delay("failoverDelayMs", options.failoverDelayMs, 30_000),
+    switchBackDelayMs: delay("switchBackDelayMs", options.switchBackDelayMs, 60_000),
+    checkIntervalMs: duration("checkIntervalMs", options.checkIntervalMs, 30_000, 1),
   });
 }
 

@@ -3,7 +3,7 @@ import { isHeaderValue } from "@pulsewire/runtime";
 import { type Authentication, tokenAuthentication } from "../auth/authentication.ts";
 import { parseServiceUrl } from "../connection/service-url.ts";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
-import { knownOptions, text, textRecord, wholeNumber } from "../options/check-options.ts";
+import { duration, knownOptions, text, textRecord } from "../options/check-options.ts";
 import { checkTls, openTls } from "../options/check-tls.ts";
 import type { ServiceChoice, ServiceUrlControl, ServiceUrlProvider } from "./service-url-provider.ts";
 
@@ -61,7 +61,7 @@ export function controlledClusterFailover(options: ControlledClusterFailoverOpti
   }
   checkTls(options.tls);
   for (const tls of Object.values(options.clusterTls ?? {})) checkTls(tls);
-  const checkIntervalMs = wholeNumber("checkIntervalMs", options.checkIntervalMs, 30_000, 1);
+  const checkIntervalMs = duration("checkIntervalMs", options.checkIntervalMs, 30_000, 1);
   return new ControlledClusterFailover({ ...options, checkIntervalMs });
 }
 

@@ -2,7 +2,7 @@ import { isBytes, isDate, toBase64 } from "@pulsewire/runtime";
 import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot, snapshotOf } from "../kit/snapshot.ts";
-import { describe, recordOf, suggestion } from "../options/check-options.ts";
+import { delay, describe, recordOf, suggestion } from "../options/check-options.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 
@@ -35,9 +35,12 @@ export interface ProducerMessage<T = Uint8Array> {
    * earlier ones of the same `producerName`. The result of the send then has `isDuplicate`.
    */
   sequenceId?: number;
-  /** Earliest delivery time in ms since 1970. Only Shared and Key_Shared subscriptions wait. */
+  /** Earliest delivery time in ms since 1970. A fraction is rounded up. Only Shared and Key_Shared subscriptions wait. */
   deliverAt?: number;
-  /** Delay before delivery, in ms. Only Shared and Key_Shared subscriptions wait. */
+  /**
+   * Delay before delivery, in ms. A fraction is rounded up, and a negative delay means none. Only Shared and Key_Shared
+   * subscriptions wait.
+   */
   deliverAfterMs?: number;
   /** The clusters to replicate the message to. Default: all clusters of the namespace. */
   replicationClusters?: readonly string[];
@@ -106,9 +109,13 @@ export function fieldSuggestion(field: string): string {
   return suggestion(field, FIELDS);
 }
 
+export function isMessageField(field: string): boolean {
+  return field in FIELDS;
+}
+
 /** Returns whether each own field of an object is one of a message. */
 export function hasOnlyMessageFields(object: object): boolean {
-  return Object.keys(object).every((field) => field in FIELDS);
+  return Object.keys(object).every(isMessageField);
 }
 
 /**
@@ -189,8 +196,9 @@ export function checkMessage(message: ProducerMessage): void {
   if (orderingKey !== undefined) checkKey("orderingKey", orderingKey);
   if (eventTime !== undefined) checkNumber("eventTime", eventTime, EVENT_TIME_MAX);
   if (sequenceId !== undefined) checkNumber("sequenceId", sequenceId);
-  if (deliverAt !== undefined) checkNumber("deliverAt", deliverAt);
-  if (deliverAfterMs !== undefined) checkNumber("deliverAfterMs", deliverAfterMs);
+  if (deliverAt !== undefined)
+    checkNumber("deliverAt", typeof deliverAt === "number" && deliverAt > 0 ? Math.ceil(deliverAt) : deliverAt);
+  if (deliverAfterMs !== undefined) delay("deliverAfterMs", deliverAfterMs, 0);
   checkReplication(message);
 }
 

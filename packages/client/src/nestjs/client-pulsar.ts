@@ -15,7 +15,7 @@ import type { Message } from "../messages/message.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import { copyOfMessage } from "../messages/producer-message.ts";
-import { checkOptions, describe, optionalText, wholeNumber } from "../options/check-options.ts";
+import { checkOptions, describe, duration, optionalText } from "../options/check-options.ts";
 import { isDefinition } from "../producing/options/topic-definition.ts";
 import type { Reader } from "../reading/reader.ts";
 import { inputOf } from "../schema/negotiator.ts";
@@ -102,7 +102,7 @@ export class ClientPulsar extends ClientProxy {
     this.#options = options;
     this.#connection = new Connection(options, new Logger("ClientPulsar"));
     this.#topics = new Topics(options.namespace);
-    this.#timeoutMs = wholeNumber("requestTimeoutMs", options.requestTimeoutMs, 30_000, 1);
+    this.#timeoutMs = duration("requestTimeoutMs", options.requestTimeoutMs, 30_000, 1);
     this.#replyTopic = this.#topics.of(optionalText("replyTopic", options.replyTopic) ?? "replies").name;
     if (!isReplyTopic(this.#replyTopic)) {
       throw new InvalidConfigurationError(
@@ -211,7 +211,7 @@ export class ClientPulsar extends ClientProxy {
     if (this.#connecting === undefined) throw closedError();
     const { clock, random } = this.#connection.runtime;
     const { name } = this.#topics.of(packet.pattern);
-    const timeoutMs = wholeNumber("timeoutMs", recordOf(packet).options.timeoutMs, this.#timeoutMs, 1);
+    const timeoutMs = duration("timeoutMs", recordOf(packet).options.timeoutMs, this.#timeoutMs, 1);
     const expiresAt = Math.ceil(clock.now()) + timeoutMs;
     const correlationId = randomUuid(random);
     const timer = new TimeLimit(clock, timeoutMs, () => {

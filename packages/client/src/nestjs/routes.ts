@@ -18,7 +18,7 @@ import type { Topics } from "./patterns.ts";
  * - For requests, `concurrency` is 100, and there is no `circuitBreaker`.
  */
 export interface PulsarHandlerOptions
-  extends Partial<Omit<ConsumerOptions<unknown>, ReservedOption>>,
+  extends Partial<Omit<ConsumerOptions<unknown, TopicDefinition<unknown>>, ReservedOption>>,
     Pick<RunOptions<unknown>, "concurrency" | "orderedByKey" | "onError" | "handlerTimeoutMs"> {
   /**
    * Acknowledges each event in a transaction, which `context.getTransaction()` returns. A handler of requests cannot

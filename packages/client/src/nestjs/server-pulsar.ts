@@ -12,7 +12,7 @@ import { resolveRunOptions } from "../consuming/options/run-options.ts";
 import { AlreadyClosedError } from "../errors/errors.ts";
 import type { PulsarClient } from "../index.ts";
 import { ErrorReport } from "../kit/error-report.ts";
-import { checkObject, duration } from "../options/check-options.ts";
+import { checkObject, delay } from "../options/check-options.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
 import { keepHandlerErrors } from "./handler-errors.ts";
 import { Topics } from "./patterns.ts";
@@ -80,7 +80,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
     this.#coders = options;
     this.#defaults = defaults;
     this.#topics = new Topics(namespace);
-    this.#drainTimeoutMs = duration("drainTimeoutMs", drainTimeoutMs, 20_000);
+    this.#drainTimeoutMs = delay("drainTimeoutMs", drainTimeoutMs, 20_000);
     this.#connection = new Connection(options, this.logger);
     keepHandlerErrors();
   }

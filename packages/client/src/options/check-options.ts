@@ -15,15 +15,21 @@ export function wholeNumber(name: string, value: unknown, otherwise: number, min
 }
 
 /**
- * Returns a time in whole ms, or the default if `value` is undefined. Applications compute such times, so a fraction is
- * rounded up, and a negative time is 0. Throws `InvalidConfigurationError` for any other value.
+ * Returns a whole duration of at least `min`, or the default if `value` is undefined. Applications compute durations, so
+ * a fraction is rounded up. Throws `InvalidConfigurationError` for any other value.
  */
-export function duration(name: string, value: unknown, otherwise: number): number {
+export function duration(name: string, value: unknown, otherwise: number, min = 0): number {
   if (value === undefined) return otherwise;
-  if (typeof value === "number" && value <= Number.MAX_SAFE_INTEGER) return Math.max(0, Math.ceil(value));
-  throw new InvalidConfigurationError(
-    `${name} must be a finite number of milliseconds, such as ${otherwise}, not ${describe(value)}`,
-  );
+  const whole = typeof value === "number" && value >= 0 ? Math.ceil(value) : Number.NaN;
+  if (Number.isSafeInteger(whole) && whole >= min) return whole;
+  const finite = `a finite number${name.endsWith("Ms") ? ` of milliseconds, such as ${otherwise || 1000}` : ""}`;
+  const expected = typeof value === "number" && value < min ? `at least ${min}` : finite;
+  throw new InvalidConfigurationError(`${name} must be ${expected}, not ${describe(value)}`);
+}
+
+/** Same as `duration`, for the time until something happens. A negative time has already passed, so it is 0. */
+export function delay(name: string, value: unknown, otherwise: number): number {
+  return duration(name, typeof value === "number" && value < 0 ? 0 : value, otherwise);
 }
 
 export function trueOrFalse(name: string, value: unknown, otherwise: boolean): boolean {

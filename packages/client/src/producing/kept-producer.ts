@@ -1,18 +1,29 @@
+import type { Clock } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
+import { within } from "../context/deadline.ts";
 import { AlreadyClosedError, type PulsarError } from "../errors/errors.ts";
 import { asLateSend } from "../errors/outage.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { ProducerMessage } from "../messages/producer-message.ts";
 import { isUnanswered } from "./key-turns.ts";
+import type { Rest } from "./options/producer-options.ts";
 import { SendLine, type SendLineOptions } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
+
+/** Maximum time in ms for which a slow partition that wakes holds back the messages of the others. */
+const WAKE_MS_MAX = 1000;
 
 /**
  * A producer that opens for its first message. If it cannot open, or ends later, the next message opens another one.
  * Messages keep the order of their calls.
+ *
+ * If it loses its topic or connection while it is idle, it rests: it connects again, but only registers for its next
+ * message. A registration would bring back a deleted topic and its schema.
  */
 export class KeptProducer {
-  readonly #open: () => Promise<TopicProducer>;
+  readonly #clock: Clock;
+  readonly #open: (rest: Rest) => Promise<TopicProducer>;
+  readonly #rest: Rest = { isIdle: () => this.#line.isEmpty && this.#producer?.isIdle === true, resting: new Set() };
   /** Whether the producer has the topic for itself. After another one has fenced it, it must not take the topic back. */
   readonly #isExclusive: boolean;
   /** Whether messages wait without a limit for the producer. Their send timeout then starts once it is open. */
@@ -29,9 +40,10 @@ export class KeptProducer {
   constructor(
     context: ClientContext,
     options: SendLineOptions,
-    open: () => Promise<TopicProducer>,
+    open: (rest: Rest) => Promise<TopicProducer>,
     { isExclusive = false, isStandby = false }: { isExclusive?: boolean; isStandby?: boolean } = {},
   ) {
+    this.#clock = context.runtime.clock;
     this.#open = open;
     this.#isExclusive = isExclusive;
     this.#isStandby = isStandby;
@@ -40,7 +52,7 @@ export class KeptProducer {
 
   /** The open producer, if a message can go to it at once. */
   get ready(): TopicProducer | undefined {
-    return this.#line.isEmpty ? this.#usable : undefined;
+    return this.#line.isEmpty && this.#rest.resting.size === 0 ? this.#usable : undefined;
   }
 
   get #usable(): TopicProducer | undefined {
@@ -65,7 +77,7 @@ export class KeptProducer {
 
   /** Calls `send` with the open producer, and the time since the message's call. Rejects if it cannot open in time. */
   use(waitedMs: number, send: (producer: TopicProducer, waitedMs: number) => Promise<MessageId>): Promise<MessageId> {
-    if (this.#usable === undefined) this.#opening ??= this.#replace();
+    if (this.#usable === undefined || this.#rest.resting.size > 0) this.#opening ??= this.#prepare();
     return this.#line.enter(this.#opening, waitedMs, (totalMs) => {
       if (this.#producer !== undefined) return send(this.#producer, this.#isStandby ? waitedMs : totalMs);
       throw new AlreadyClosedError("the producer was closed before it could send the message");
@@ -92,10 +104,21 @@ export class KeptProducer {
     return this.release();
   }
 
-  async #replace(): Promise<void> {
+  /** Waits for the resting partitions, because the topic may now refuse them where it would accept a new producer. */
+  async #wake({ sends }: TopicProducer): Promise<void> {
+    const attempts = [...this.#rest.resting].map((partition) => partition.wake());
+    if (attempts.length === sends.length) await Promise.race(attempts);
+    await within(this.#clock, WAKE_MS_MAX, Promise.all(attempts));
+  }
+
+  /** Wakes the producer, or replaces it. */
+  async #prepare(): Promise<void> {
     try {
+      const resting = this.#usable;
+      if (resting !== undefined) await this.#wake(resting);
+      if (this.#usable !== undefined) return;
       await this.release();
-      if (!this.#isClosed) this.#producer = await this.#open();
+      if (!this.#isClosed) this.#producer = await this.#open(this.#rest);
       if (this.#isClosed) await this.release();
     } catch (error) {
       // The operation timeout can expire before the send timeout.

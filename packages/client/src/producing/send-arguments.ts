@@ -6,10 +6,12 @@ import {
   copyOfMessage,
   fieldSuggestion,
   hasOnlyMessageFields,
+  isMessageField,
   type ProducerMessage,
   type SendOptions,
 } from "../messages/producer-message.ts";
 import { isCollection, type Warnings } from "../options/warnings.ts";
+import { PRODUCER_OPTIONS } from "./options/producer-options.ts";
 import type { ValueWriter } from "./value-writer.ts";
 
 type Message = ProducerMessage<unknown>;
@@ -28,6 +30,22 @@ export function messageOf(writer: ValueWriter, value: unknown, options: SendOpti
   return value === null && options.key !== undefined && !writer.takesNull
     ? { data: null, ...options }
     : { value, ...options };
+}
+
+/** Throws if a message has an unknown field from the options of `send`. `checkMessage` would take it for a part of a value. */
+export function checkOptionNames(message: unknown, options: unknown): void {
+  if (!isOptions(options) || typeof message !== "object" || message === null) return;
+  for (const name in options) {
+    if (isMessageField(name) || !Object.hasOwn(options, name) || !Object.hasOwn(message, name)) continue;
+    throw new PulsarError("InvalidMessage", `a message has no field ${name}${optionAdvice(name)}`);
+  }
+}
+
+/** Returns the end of a text about an unknown option of `send`. */
+function optionAdvice(name: string): string {
+  return Object.hasOwn(PRODUCER_OPTIONS, name) && name !== "topic"
+    ? `; ${name} is an option of the producer, so pass it to ${name === "initialSequenceId" ? "" : "defineTopic or "}createProducer`
+    : fieldSuggestion(name) || "; put data of your own into the value or into properties";
 }
 
 /** Returns whether the only argument of `producer.send` needs no call of `producerMessageOf`. */
@@ -87,8 +105,8 @@ function hasPayload(given: object): boolean {
 function withOptions(message: Message, options: SendOptions, warnings: Warnings): Message {
   for (const [name, option] of Object.entries(options)) {
     if (option === undefined || option === null) continue;
-    if (!hasOnlyMessageFields({ [name]: option })) {
-      warnings.once(`${CALL} ignores the unknown option ${name}${fieldSuggestion(name)}`, `${CALL} unknown`);
+    if (!isMessageField(name)) {
+      warnings.once(`${CALL} ignores the unknown option ${name}${optionAdvice(name)}`, `${CALL} unknown`);
       continue;
     }
     try {

@@ -12,7 +12,7 @@ import { negotiatorOf } from "../schema/negotiator.ts";
 import { KeptProducer } from "./kept-producer.ts";
 import { KeyTurns } from "./key-turns.ts";
 import { OpeningWatch } from "./opening-watch.ts";
-import { type ResolvedProducerOptions, resolveProducerOptions } from "./options/producer-options.ts";
+import { type ResolvedProducerOptions, type Rest, resolveProducerOptions } from "./options/producer-options.ts";
 import {
   defineTopic,
   isDefinition,
@@ -21,7 +21,7 @@ import {
   producerOptionsOf,
   type TopicDefinition,
 } from "./options/topic-definition.ts";
-import { messageOf } from "./send-arguments.ts";
+import { checkOptionNames, messageOf } from "./send-arguments.ts";
 import { SendLine } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 import { ValueWriter } from "./value-writer.ts";
@@ -108,6 +108,8 @@ export class Sender implements HeldSends {
         hasSchema || typeof value !== "string" ? value : payloadOf({ data: value }),
         options,
       );
+      // An interceptor can take fields of its own out of a message.
+      if (route.definition.options.interceptors === undefined) checkOptionNames(given, options);
       shared.idleChecks = 0;
       const { ready } = shared.producer;
       const isNext = ready !== undefined && shared.waiting === 0 && shared.topic.producers.size === 1;
@@ -231,10 +233,12 @@ export class Sender implements HeldSends {
     const { clock, codec } = this.#context.runtime;
     const options = resolveProducerOptions(producerOptionsOf({ topic: definition }), codec.compressions);
     const watch = new OpeningWatch(this.#context, name, () => options.queued.size > 0);
-    const open = (): Promise<TopicProducer> =>
-      watch.observe(
-        this.#open(Object.assign(options, { schema: shared.definition.schema, key: shared.definition.key })),
-      );
+    // A producer that rests would give up its name or its exclusive access.
+    const mayRest = options.producerName === undefined && options.accessMode === "Shared";
+    const open = (rest: Rest): Promise<TopicProducer> => {
+      const { schema, key } = shared.definition;
+      return watch.observe(this.#open(Object.assign(options, { schema, key, rest: mayRest ? rest : undefined })));
+    };
     const producer = new KeptProducer(this.#context, options, open, {
       isExclusive: options.accessMode !== "Shared",
       isStandby: options.accessMode === "WaitForExclusive" && definition.options.sendTimeoutMs === undefined,

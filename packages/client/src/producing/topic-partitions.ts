@@ -304,7 +304,11 @@ export class TopicPartitions implements ProducerPartitions {
       const before = partitions.length;
       const isObsolete = (): boolean => this.#closed || this.#partitions !== partitions;
       const count = await this.#context.lookup.partitionCount(topic, false);
-      if (count < before) this.#mayBeReplaced = true;
+      const { rest } = this.#options;
+      // A new partition would register the schema for a producer that rests. Its next message counts them again.
+      const rests = rest?.isIdle() === true && rest.resting.size + this.disconnected().length > 0;
+      if (count < before || (rests && count > before)) this.#mayBeReplaced = true;
+      if (rests) return;
       for (let index = before; index < count && !isObsolete(); index++) {
         const partition = this.#partition(index);
         this.#adding = partition;

@@ -23,7 +23,7 @@ import { isSameSchema } from "./options/topic-definition.ts";
 import { MessageSchemas } from "./partition/message-schemas.ts";
 import { sendLimit } from "./partition/send-limit.ts";
 import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
-import { isComplete, producerMessageOf } from "./send-arguments.ts";
+import { checkOptionNames, isComplete, producerMessageOf } from "./send-arguments.ts";
 import { SendLine } from "./send-line.ts";
 import { ValueWriter } from "./value-writer.ts";
 
@@ -148,7 +148,9 @@ export class TopicProducer implements Producer<unknown> {
   }
 
   #messageOf(first: unknown, second?: unknown, third?: unknown): ProducerMessage<unknown> | Uint8Array | string {
-    return producerMessageOf(this.#values, this.#context.warnings, [first, second, third]);
+    const message = producerMessageOf(this.#values, this.#context.warnings, [first, second, third]);
+    if (this.#interceptors === undefined && message !== first) checkOptionNames(message, second);
+    return message;
   }
 
   /** Sends a message that has used a part of its send timeout. */
@@ -238,7 +240,7 @@ export class TopicProducer implements Producer<unknown> {
         const rejected = rejection();
         return rejected === undefined ? this.#route(message, totalMs) : Promise.reject(rejected);
       });
-    return checkTransaction(message?.transaction)?.produceLater(send) ?? send();
+    return checkTransaction(message?.transaction)?.produceLater(send, true) ?? send();
   }
 
   #route(message: ProducerMessage, waitedMs: number): Promise<MessageId> {

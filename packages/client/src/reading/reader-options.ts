@@ -22,6 +22,7 @@ import { MessageId } from "../messages/message-id.ts";
 import {
   checkObject,
   describe,
+  duration,
   knownOptions,
   optionalFunction,
   optionalText,
@@ -204,7 +205,7 @@ function startOf<T>(o: ReaderOptions<T, unknown>, nowMs: number): StartPosition 
       "a reader accepts either startMessageId or startMessageFromRollbackDurationMs, not both",
     );
   }
-  const rollbackMs = wholeNumber("startMessageFromRollbackDurationMs", rollback, 0, 1);
+  const rollbackMs = duration("startMessageFromRollbackDurationMs", rollback, 0, 1);
   return { kind: "time", timestampMs: Math.max(0, nowMs - rollbackMs), rollbackMs };
 }
 

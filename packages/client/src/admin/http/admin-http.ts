@@ -1,7 +1,7 @@
 import type { Network } from "@pulsewire/runtime";
 import { WebService } from "@pulsewire/runtime/web-service";
 import { PulsarError, toPulsarError } from "../../errors/errors.ts";
-import { checkOptions, recordOf, signalError, text, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import { checkOptions, duration, recordOf, signalError, text, trueOrFalse } from "../../options/check-options.ts";
 import { withoutClient } from "../../options/warnings.ts";
 import { adminErrorOf } from "./admin-error.ts";
 import type { ResolvedAdminOptions } from "./admin-options.ts";
@@ -80,7 +80,8 @@ export class AdminHttp {
 
   async send(method: Method, path: string, request: AdminRequest = {}): Promise<Response> {
     checkRequest(method, path, request);
-    const { query, body, contentType = "application/json", signal, timeoutMs } = request;
+    const { query, body, contentType = "application/json", signal } = request;
+    const timeoutMs = request.timeoutMs === undefined ? undefined : duration("timeoutMs", request.timeoutMs, 0, 1);
     const headers = { accept: "*/*", ...(body !== undefined && { "content-type": contentType }) };
     try {
       const target = `${path}${queryText(query)}`;
@@ -105,7 +106,6 @@ const REQUEST = { signal: true, timeoutMs: true, query: true, body: true, conten
 /** Throws for unknown options, which are usually misspelled. */
 function checkRequest(method: Method, path: string, request: AdminRequest): void {
   checkOptions(`${method} ${path}`, request, REQUEST);
-  wholeNumber("timeoutMs", request.timeoutMs, 0, 1);
   if (request.contentType !== undefined) text("contentType", request.contentType);
   const error = signalError(request.signal);
   if (error !== undefined) throw error;

@@ -7,7 +7,7 @@ import {
 } from "../../auth/authentication.ts";
 import { parseServiceUrl, type ServiceUrl } from "../../connection/service-url.ts";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { checkObject, describe, knownOptions, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import { checkObject, describe, duration, knownOptions, trueOrFalse } from "../../options/check-options.ts";
 import { openTls } from "../../options/check-tls.ts";
 
 /** Options of `new PulsarAdmin`. */
@@ -62,7 +62,7 @@ export function resolveAdminOptions(o: AdminOptions, runtime: ClientRuntime): Re
       `serviceUrl must be an http:// or https:// URL, such as http://localhost:8080, not ${describe(o.serviceUrl)}`,
     );
   }
-  const timeoutMs = wholeNumber("timeoutMs", o.timeoutMs, 30_000, 1);
+  const timeoutMs = duration("timeoutMs", o.timeoutMs, 30_000, 1);
   const credentialsMs = Math.max(timeoutMs, CREDENTIALS_MS_MIN);
   return {
     serviceUrl: parseServiceUrl(o.serviceUrl),

@@ -1,6 +1,6 @@
 import { TopicName } from "@pulsewire/protocol";
 import { encodeSubscription, encodeTopic, encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
-import { InvalidConfigurationError, toPulsarError } from "../../errors/errors.ts";
+import { InvalidConfigurationError, PulsarError, toPulsarError } from "../../errors/errors.ts";
 import { describe, text } from "../../options/check-options.ts";
 
 /** Returns a name as a segment of a path. */
@@ -37,6 +37,13 @@ export function namespacePath(namespace: unknown): string {
 /** Returns a topic as `persistent/tenant/namespace/local`. Throws a `PulsarError` with code `InvalidTopicName`. */
 export function topicPath(topic: unknown): string {
   return encodeTopic(fullName(topic));
+}
+
+/** Returns the name of a topic to create. Throws if producers and consumers would trim it, and so use another topic. */
+export function newTopicName(topic: string): string {
+  if (typeof topic !== "string" || topic === topic.trim()) return topic;
+  const detail = `cannot create ${describe(topic)}, because clients ignore the blanks around a name; trim it`;
+  throw new PulsarError("InvalidTopicName", detail);
 }
 
 function fullName(topic: unknown): string {

@@ -2,7 +2,7 @@ import { partitionIndexOf } from "@pulsewire/protocol";
 import { isDate } from "@pulsewire/runtime";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { MessageId } from "../../messages/message-id.ts";
-import { wholeNumber } from "../../options/check-options.ts";
+import { duration, wholeNumber } from "../../options/check-options.ts";
 import { type AdminHttp, type AdminRequest, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { scalablePath, segment, subscriptionPath, subscriptionSegment, topicPath } from "../http/paths.ts";
 import type { SubscriptionPolicy, SubscriptionPolicyValues } from "../policies/policies.ts";
@@ -126,13 +126,13 @@ export class Subscriptions {
 
   /** Acknowledges all messages that are older than `seconds`. */
   async expireMessages(topic: string, subscription: string, seconds: number, options?: RequestOptions): Promise<void> {
-    const path = `${pathOf(topic, subscription)}/expireMessages/${wholeNumber("seconds", seconds, 0, 1)}`;
+    const path = `${pathOf(topic, subscription)}/expireMessages/${duration("seconds", seconds, 0, 1)}`;
     return this.#http.done("POST", path, options);
   }
 
   /** Acknowledges all messages that are older than `seconds`, on all subscriptions of the topic. */
   async expireMessagesOfAll(topic: string, seconds: number, options?: RequestOptions): Promise<void> {
-    const count = wholeNumber("seconds", seconds, 0, 1);
+    const count = duration("seconds", seconds, 0, 1);
     const path = `/admin/v2/${topicPath(topic)}/all_subscription/expireMessages/${count}`;
     return this.#http.done("POST", path, options);
   }

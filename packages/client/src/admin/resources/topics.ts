@@ -3,7 +3,7 @@ import { isDate } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
 import { textRecord, wholeNumber } from "../../options/check-options.ts";
 import { type AdminHttp, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
-import { namespacePath, scalablePath, segment, topicPath } from "../http/paths.ts";
+import { namespacePath, newTopicName, scalablePath, segment, topicPath } from "../http/paths.ts";
 import { type BacklogQuotas, removeQuotaAt, setQuotaAt } from "../policies/backlog-quotas.ts";
 import { type AuthAction, grantAt } from "../policies/permissions.ts";
 import type { BacklogQuota, BacklogQuotaType, TopicPolicy, TopicPolicyValues } from "../policies/policies.ts";
@@ -66,19 +66,25 @@ export class Topics {
     return this.#http.json("GET", `/admin/v2/${domain}/${namespacePath(namespace)}/partitioned`, options);
   }
 
-  /** Creates a topic without partitions. Rejects with status 409 if the topic exists. */
+  /**
+   * Creates a topic without partitions. Rejects with status 409 if the topic exists, and with code `InvalidTopicName`
+   * for blanks around its name.
+   */
   async create(topic: string, options?: CreateTopicOptions): Promise<void> {
     const { properties, ...request } = { ...optionsOf(options) };
     const body = textRecord("properties", properties);
-    return this.#http.done("PUT", pathOf(topic), body === undefined ? request : { ...request, body });
+    return this.#http.done("PUT", pathOf(newTopicName(topic)), body === undefined ? request : { ...request, body });
   }
 
-  /** Creates a topic with partitions. Rejects with status 409 if the topic exists. */
+  /**
+   * Creates a topic with partitions. Rejects with status 409 if the topic exists, and with code `InvalidTopicName`
+   * for blanks around its name.
+   */
   async createPartitioned(topic: string, partitions: number, options?: CreateTopicOptions): Promise<void> {
     const { properties, ...request } = { ...optionsOf(options) };
     const count = wholeNumber("partitions", partitions, 0, 1);
     const own = textRecord("properties", properties);
-    const path = `${pathOf(topic)}/partitions`;
+    const path = `${pathOf(newTopicName(topic))}/partitions`;
     if (own === undefined) return this.#http.done("PUT", path, { ...request, body: count });
     const body = { partitions: count, properties: own };
     return this.#http.done("PUT", path, { ...request, body, contentType: PARTITIONS_WITH_PROPERTIES });

@@ -54,7 +54,7 @@ describe("the consequence of a failure", () => {
 
   it("delays each trip through the retry topic longer, in whole milliseconds", () => {
     const options = { ...RETRYING, negativeAckRedeliveryBackoff: (count) => 1000 * 2 ** count + 0.4 };
-    expect([1, 2, 3].map((attempt) => decide({ attempt }, options).reconsume.delayMs)).toEqual([1000, 2000, 4000]);
+    expect([1, 2, 3].map((attempt) => decide({ attempt }, options).reconsume.delayMs)).toEqual([1001, 2001, 4001]);
   });
 
   it("has the options of reconsumeLater only if that is the action", () => {
@@ -110,7 +110,7 @@ describe("the choice of onError", () => {
   it.each([
     ["reconsumeLater", { deadLetterPolicy: {} }, "retryEnable: true"],
     ["deadLetter", {}, "deadLetterPolicy"],
-    [{ reconsumeLater: { delayMs: -1 } }, RETRYING, "delayMs"],
+    [{ reconsumeLater: { delayMs: Number.NaN } }, RETRYING, "delayMs"],
     ["retry", RETRYING, "onError must return one of"],
     [null, RETRYING, "onError must return one of"],
     [{}, RETRYING, "onError must return one of"],

@@ -137,7 +137,7 @@ export function consequenceOf(failed: FailedAttempt, work: Work, options: Resolv
   if (action !== "reconsumeLater") return { action };
   return {
     action,
-    reconsume: choice?.reconsume ?? { delayMs: Math.round(negativeAckDelayMs(options, failed.attempt - 1)) },
+    reconsume: choice?.reconsume ?? { delayMs: negativeAckDelayMs(options, failed.attempt - 1) },
   };
 }
 

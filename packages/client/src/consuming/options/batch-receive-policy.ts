@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { checkObject, knownOptions, wholeNumber } from "../../options/check-options.ts";
+import { checkObject, duration, knownOptions, wholeNumber } from "../../options/check-options.ts";
 import type { BatchReceivePolicy } from "./consumer.ts";
 
 export interface ResolvedBatchPolicy {
@@ -18,7 +18,7 @@ export function resolveBatchPolicy(policy: BatchReceivePolicy = {}, what = "batc
   const resolved = {
     maxNumMessages: wholeNumber(`${what}.maxNumMessages`, policy.maxNumMessages, Number.MAX_SAFE_INTEGER, 1),
     maxNumBytes: wholeNumber(`${what}.maxNumBytes`, policy.maxNumBytes, 10 * 1024 * 1024, 1),
-    timeoutMs: wholeNumber(`${what}.timeoutMs`, policy.timeoutMs, 100),
+    timeoutMs: duration(`${what}.timeoutMs`, policy.timeoutMs, 100),
   };
   if (resolved.timeoutMs === 0 && policy.maxNumMessages === undefined && policy.maxNumBytes === undefined) {
     throw new InvalidConfigurationError(`${what} needs maxNumMessages, maxNumBytes or a timeoutMs above 0`);

@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { checkObject, checkOptions, describe, wholeNumber } from "../../options/check-options.ts";
+import { checkObject, checkOptions, describe, duration } from "../../options/check-options.ts";
 
 /**
  * Lets the application tell an outage from a bad message.
@@ -34,5 +34,5 @@ export function resolveCircuitBreaker(
   const { probe, probeTimeoutMs } = option;
   if (typeof probe !== "function")
     throw new InvalidConfigurationError(`circuitBreaker.probe must be a function, not ${describe(probe)}`);
-  return { probe: probe.bind(option), probeTimeoutMs: wholeNumber("probeTimeoutMs", probeTimeoutMs, 10_000, 1) };
+  return { probe: probe.bind(option), probeTimeoutMs: duration("probeTimeoutMs", probeTimeoutMs, 10_000, 1) };
 }

@@ -1,6 +1,6 @@
 import type { ClientContext } from "../../context/client-context.ts";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { duration, isStrayArgument, suggestion, trueOrFalse } from "../../options/check-options.ts";
+import { delay, isStrayArgument, suggestion, trueOrFalse } from "../../options/check-options.ts";
 
 const OPTIONS: Readonly<Record<keyof CloseOptions, true>> = { drain: true, timeoutMs: true };
 const USAGE = "write close() or close({ drain: true, timeoutMs: 20_000 })";
@@ -42,7 +42,7 @@ export function resolveDrainMs(given: CloseOptions | undefined, context: ClientC
     throw new InvalidConfigurationError(`close has no option ${JSON.stringify(unknown)}${fix}`);
   }
   const drain = trueOrFalse("drain", options.drain, false);
-  const timeoutMs = duration("timeoutMs", options.timeoutMs, context.operationTimeoutMs);
+  const timeoutMs = delay("timeoutMs", options.timeoutMs, context.operationTimeoutMs);
   if (!("drain" in options) && options.timeoutMs !== undefined) {
     context.warnings.once(`close ignores timeoutMs without drain; ${USAGE}`);
   }

@@ -1,4 +1,5 @@
 import type { Message } from "../../messages/message.ts";
+import type { TopicDefinition } from "../../producing/options/topic-definition.ts";
 import type { Schema } from "../../schema/schema.ts";
 import type { ResolvedBatchPolicy } from "./batch-receive-policy.ts";
 import type { CircuitBreakerOptions, ResolvedCircuitBreaker } from "./circuit-breaker-options.ts";
@@ -132,7 +133,10 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
    * that has acknowledged the message is aborted. Default 60,000.
    */
   negativeAckRedeliveryDelayMs?: number;
-  /** Returns the redelivery delay. Replaces `negativeAckRedeliveryDelayMs`. See `multiplierRedeliveryBackoff`. */
+  /**
+   * Returns the redelivery delay. A negative one means none. Replaces `negativeAckRedeliveryDelayMs`. See
+   * `multiplierRedeliveryBackoff`.
+   */
   negativeAckRedeliveryBackoff?: RedeliveryBackoff;
   /**
    * Moves messages that were redelivered too often to a dead-letter topic. Needs a Shared or Key_Shared subscription, or
@@ -146,7 +150,7 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
    *   deadLetterPolicy: { maxRedeliverCount: 3 },
    * });
    */
-  deadLetterPolicy?: DeadLetterPolicy;
+  deadLetterPolicy?: DeadLetterPolicy<string | (Topic extends string ? never : TopicDefinition<never, unknown>)>;
   /**
    * Enables `consumer.reconsumeLater`, which stores messages in a retry topic. The consumer also reads this topic.
    * Without a `deadLetterPolicy`, a message is retried up to 16 times. Default false.

@@ -2,14 +2,19 @@
  * Determines when messages move to the dead-letter topic. On Shared and Key_Shared subscriptions, the broker counts
  * redeliveries. On other subscriptions, the policy needs `retryEnable`, because only the count in a retry letter
  * outlives the consumer.
+ *
+ * @typeParam Topic - how the policy gives its topics: by name, or also as results of `defineTopic`
  */
-export interface DeadLetterPolicy {
+export interface DeadLetterPolicy<Topic = string> {
   /** Number of redeliveries or retries before a message moves to the dead-letter topic. At least 1. */
   maxRedeliverCount: number;
-  /** The dead-letter topic. Default `<topic>-<subscription>-DLQ`. */
-  deadLetterTopic?: string;
-  /** The topic that stores messages for `reconsumeLater`. Needs `retryEnable`. Default `<topic>-<subscription>-RETRY`. */
-  retryLetterTopic?: string;
+  /** The dead-letter topic. Of a definition, only the name counts. Default `<topic>-<subscription>-DLQ`. */
+  deadLetterTopic?: Topic;
+  /**
+   * The topic that stores messages for `reconsumeLater`. Needs `retryEnable`. Of a definition, only the name counts.
+   * Default `<topic>-<subscription>-RETRY`.
+   */
+  retryLetterTopic?: Topic;
   /**
    * A subscription to create together with the dead-letter topic, so that its messages are kept. Default: `dead-letters`
    * with `keepLetters`, otherwise none.

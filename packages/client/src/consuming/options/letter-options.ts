@@ -10,6 +10,7 @@ import {
   wholeNumber,
 } from "../../options/check-options.ts";
 import type { Defaults } from "../../options/defaults.ts";
+import { nameOf } from "../../producing/options/topic-definition.ts";
 import type { ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { isShared, type SubscriptionType } from "./subscription-type.ts";
@@ -25,6 +26,8 @@ const POLICY_OPTIONS: Readonly<Record<keyof DeadLetterPolicy, true>> = {
   keepLetters: true,
   reason: true,
 };
+
+const TOPIC_OPTIONS = ["deadLetterTopic", "retryLetterTopic"] as const;
 
 /** The consumer that the letters belong to. */
 interface LetterOwner {
@@ -97,10 +100,30 @@ function checkPolicy(policy: DeadLetterPolicy | undefined): DeadLetterPolicy | u
     throw new InvalidConfigurationError("deadLetterPolicy.maxRedeliverCount must be a whole number of at least 1");
   }
   wholeNumber("deadLetterPolicy.maxRedeliverCount", policy.maxRedeliverCount, 0, 1);
-  if (policy.deadLetterTopic !== undefined) parseTopic(policy.deadLetterTopic);
-  if (policy.retryLetterTopic !== undefined) parseTopic(policy.retryLetterTopic);
   optionalText("deadLetterPolicy.initialSubscriptionName", policy.initialSubscriptionName);
-  return policy;
+  const names: Partial<DeadLetterPolicy> = {};
+  for (const option of TOPIC_OPTIONS) {
+    const name = optionalText(`deadLetterPolicy.${option}`, nameOf(policy[option]));
+    if (name === undefined) continue;
+    parseTopic(name);
+    if (name !== policy[option]) names[option] = name;
+  }
+  return Object.keys(names).length === 0 ? policy : { ...policy, ...names };
+}
+
+/** Returns a warning if a slash in the subscription's name moves the default topics of letters to another namespace. */
+export function slashWarning(
+  given: Pick<DeadLetterPolicy<unknown>, (typeof TOPIC_OPTIONS)[number]> | undefined,
+  { subscription, topics, topicsPattern, deadLetterPolicy, retryPolicy }: ResolvedConsumerOptions,
+): string | undefined {
+  if (deadLetterPolicy === undefined || !subscription.includes("/")) return undefined;
+  const missing = TOPIC_OPTIONS.slice(0, retryPolicy ? 2 : 1).filter((option) => given?.[option] === undefined);
+  // A name with a cluster already has four parts, so further slashes stay in its local name.
+  const sources = retryPolicy ? topics.slice(0, 1) : topics;
+  const isMoved = topicsPattern !== undefined || sources.some((topic) => parseTopic(topic).cluster === undefined);
+  if (missing.length === 0 || !isMoved) return undefined;
+  const options = missing.map((option) => `deadLetterPolicy.${option}`).join(" and ");
+  return `the slash in the name of the subscription ${subscription} puts the default topic for its failed messages into another namespace; set ${options}`;
 }
 
 /**
@@ -113,5 +136,5 @@ export function isOwnLetterTopic(options: ResolvedConsumerOptions, topic: string
   const base = parseTopic(topic).partitionedTopicName;
   const named = [policy.deadLetterTopic, policy.retryLetterTopic].filter((name) => name !== undefined);
   if (named.some((name) => parseTopic(name).partitionedTopicName === base)) return true;
-  return [deadLetterTopic, retryLetterTopic].some((nameOf) => base.endsWith(nameOf("", subscription)));
+  return [deadLetterTopic, retryLetterTopic].some((make) => base.endsWith(make("", subscription)));
 }

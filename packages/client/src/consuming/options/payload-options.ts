@@ -1,5 +1,5 @@
 import { type CryptoKeyReader, checkKeyReader } from "../../crypto/crypto-key-reader.ts";
-import { oneOf, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
+import { duration, oneOf, trueOrFalse, wholeNumber } from "../../options/check-options.ts";
 
 /**
  * What happens to messages that cannot be decrypted.
@@ -59,7 +59,7 @@ export function resolveConsumerPayload(o: ConsumerPayloadOptions): ResolvedConsu
       o.autoAckOldestChunkedMessageOnQueueFull,
       false,
     ),
-    expireTimeOfIncompleteChunkedMessageMs: wholeNumber(
+    expireTimeOfIncompleteChunkedMessageMs: duration(
       "expireTimeOfIncompleteChunkedMessageMs",
       o.expireTimeOfIncompleteChunkedMessageMs,
       60_000,

@@ -1,9 +1,12 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { checkOptions, textRecord, wholeNumber } from "../../options/check-options.ts";
+import { checkOptions, delay, textRecord } from "../../options/check-options.ts";
 
 /** Options of `consumer.reconsumeLater`. */
 export interface ReconsumeOptions {
-  /** Delay in ms before the message is delivered again. Only Shared and Key_Shared subscriptions wait. Default 0. */
+  /**
+   * Delay in ms before the message is delivered again. A fraction is rounded up, and a negative delay means none. Only
+   * Shared and Key_Shared subscriptions wait. Default 0.
+   */
   delayMs?: number;
   /** Properties to add to the message. They replace existing properties with the same name. */
   properties?: Readonly<Record<string, string>>;
@@ -12,7 +15,7 @@ export interface ReconsumeOptions {
 /** Returns the options with defaults. Throws `InvalidConfigurationError` for an invalid option. */
 export function resolveReconsume(options: ReconsumeOptions): Required<ReconsumeOptions> {
   checkOptions("reconsumeLater", options, { delayMs: true, properties: true });
-  const delayMs = wholeNumber("delayMs", options.delayMs, 0);
+  const delayMs = delay("delayMs", options.delayMs, 0);
   return { delayMs, properties: { ...textRecord("properties", options.properties) } };
 }
 

@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { ackTimeoutMsOf, backoffMs, multiplierRedeliveryBackoff } from "./redelivery-backoff.ts";
+import { ackTimeoutMsOf, multiplierRedeliveryBackoff, negativeAckDelayMs } from "./redelivery-backoff.ts";
+
+const delayOf = (backoff) =>
+  negativeAckDelayMs({ negativeAckRedeliveryBackoff: backoff, negativeAckRedeliveryDelayMs: 7 }, 1);
 
 describe("the redelivery backoff", () => {
   it("doubles from one second to ten minutes", () => {
@@ -9,7 +12,7 @@ describe("the redelivery backoff", () => {
 
   it("can stay the same, or have no delay", () => {
     expect(multiplierRedeliveryBackoff({ minDelayMs: 5, multiplier: 1 })(9)).toBe(5);
-    expect(backoffMs(() => 0, 1, 7)).toBe(0);
+    expect(delayOf(() => 0)).toBe(0);
   });
 
   it("stays within its limits for any number of redeliveries", () => {
@@ -19,7 +22,7 @@ describe("the redelivery backoff", () => {
   });
 
   it.each([
-    [{ minDelayMs: -1 }],
+    [{ minDelayMs: Number.NaN }],
     [{ minDelayMs: 10, maxDelayMs: 5 }],
     [{ multiplier: 0.5 }],
     [{ multiplier: Number.NaN }],
@@ -27,13 +30,19 @@ describe("the redelivery backoff", () => {
     expect(() => multiplierRedeliveryBackoff(options)).toThrow("InvalidConfiguration");
   });
 
+  it("rounds fractions up, and takes a negative delay for none", () => {
+    expect([0.2, 246.9, -20].map((delayMs) => delayOf(() => delayMs))).toEqual([1, 247, 0]);
+    expect([0, 9].map(multiplierRedeliveryBackoff({ minDelayMs: 0.5, maxDelayMs: 9.5 }))).toEqual([1, 10]);
+    expect(multiplierRedeliveryBackoff({ minDelayMs: -1 })(3)).toBe(0);
+  });
+
   it("is replaced with the fixed delay if it throws or returns an invalid delay", () => {
-    const wrong = [() => Number.NaN, () => -1, () => "5" as never, () => Number.POSITIVE_INFINITY];
-    expect(wrong.map((backoff) => backoffMs(backoff, 1, 7))).toEqual([7, 7, 7, 7]);
+    const wrong = [() => Number.NaN, () => undefined, () => "5" as never, () => Number.POSITIVE_INFINITY];
+    expect(wrong.map((backoff) => delayOf(backoff))).toEqual([7, 7, 7, 7]);
     const throws = (): never => {
       throw new Error("on purpose");
     };
-    expect([backoffMs(throws, 1, 7), backoffMs(() => 3, 1, 7)]).toEqual([7, 3]);
+    expect([delayOf(throws), delayOf(() => 3)]).toEqual([7, 3]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { checkOptions, describe, wholeNumber } from "../../options/check-options.ts";
+import { checkOptions, delay, describe, duration } from "../../options/check-options.ts";
 
 /** Returns the delay in ms before a message is redelivered. `redeliveryCount` is the number of earlier redeliveries. */
 export type RedeliveryBackoff = (redeliveryCount: number) => number;
@@ -28,9 +28,9 @@ export interface MultiplierBackoffOptions {
  */
 export function multiplierRedeliveryBackoff(options: MultiplierBackoffOptions = {}): RedeliveryBackoff {
   checkOptions("multiplierRedeliveryBackoff", options, { minDelayMs: true, maxDelayMs: true, multiplier: true });
-  const { minDelayMs = 1000, maxDelayMs = 600_000, multiplier = 2 } = options;
-  wholeNumber("minDelayMs", minDelayMs, 0);
-  wholeNumber("maxDelayMs", maxDelayMs, 0, minDelayMs);
+  const { multiplier = 2 } = options;
+  const minDelayMs = delay("minDelayMs", options.minDelayMs, 1000);
+  const maxDelayMs = duration("maxDelayMs", delay("maxDelayMs", options.maxDelayMs, 600_000), 0, minDelayMs);
   if (!(Number.isFinite(multiplier) && multiplier >= 1)) {
     throw new InvalidConfigurationError(`multiplier must be a number of at least 1, not ${describe(multiplier)}`);
   }
@@ -41,14 +41,27 @@ export function multiplierRedeliveryBackoff(options: MultiplierBackoffOptions = 
   };
 }
 
+/** Returns a backoff, or `undefined`. Throws `InvalidConfigurationError` for any other value. */
+export function optionalBackoff(name: string, backoff: RedeliveryBackoff | undefined): RedeliveryBackoff | undefined {
+  if (backoff === undefined || typeof backoff === "function") return backoff;
+  throw new InvalidConfigurationError(
+    `${name} must be a function, such as multiplierRedeliveryBackoff({ minDelayMs, maxDelayMs }), not ${describe(backoff)}`,
+  );
+}
+
 /**
- * Returns the delay from the application's backoff. Returns `otherwiseMs` if the backoff throws or returns an invalid
- * number.
+ * Returns the time from the application's backoff, rounded up. Returns `negativeMs` for a negative time, and `otherwiseMs`
+ * if the backoff throws or returns no finite number.
  */
-export function backoffMs(backoff: RedeliveryBackoff, redeliveryCount: number, otherwiseMs: number): number {
+function backoffMs(
+  backoff: RedeliveryBackoff,
+  redeliveryCount: number,
+  { otherwiseMs, negativeMs = otherwiseMs }: { otherwiseMs: number; negativeMs?: number },
+): number {
   try {
     const delayMs = backoff(redeliveryCount);
-    return Number.isFinite(delayMs) && delayMs >= 0 ? delayMs : otherwiseMs;
+    if (!Number.isFinite(delayMs)) return otherwiseMs;
+    return delayMs < 0 ? negativeMs : Math.ceil(delayMs);
   } catch {
     // Use the default, so that an error in the backoff does not lose a message or fail a receive.
     return otherwiseMs;
@@ -71,12 +84,12 @@ export interface RedeliveryDelays {
 /** Returns the time in ms between a negative acknowledgement and the redelivery. */
 export function negativeAckDelayMs(options: RedeliveryDelays, redeliveryCount: number): number {
   const { negativeAckRedeliveryBackoff: backoff, negativeAckRedeliveryDelayMs: delayMs } = options;
-  return backoff === undefined ? delayMs : backoffMs(backoff, redeliveryCount, delayMs);
+  return backoff === undefined ? delayMs : backoffMs(backoff, redeliveryCount, { otherwiseMs: delayMs, negativeMs: 0 });
 }
 
 /** Returns the time in ms that the application has for a message, or `undefined` if there is no limit. */
 export function ackTimeoutMsOf(options: RedeliveryDelays, redeliveryCount: number): number | undefined {
   const { ackTimeoutMs, ackTimeoutRedeliveryBackoff: backoff } = options;
   if (backoff === undefined || (redeliveryCount === 0 && ackTimeoutMs > 0)) return ackTimeoutMs || undefined;
-  return backoffMs(backoff, redeliveryCount, ackTimeoutMs || ACK_TIMEOUT_MS);
+  return backoffMs(backoff, redeliveryCount, { otherwiseMs: ackTimeoutMs || ACK_TIMEOUT_MS });
 }

@@ -4,6 +4,8 @@ import { checkInterceptors } from "../../kit/interceptor-chain.ts";
 import { isScalable, parseTopic } from "../../messages/parse-topic.ts";
 import {
   checkObject,
+  delay,
+  duration,
   knownOptions,
   oneOf,
   optionalFunction,
@@ -29,7 +31,7 @@ import type { ConsumerEventListener, ConsumerOptions, ResolvedConsumerOptions } 
 import { checkKeyShared } from "./key-shared-policy.ts";
 import { resolveLetters } from "./letter-options.ts";
 import { PAYLOAD_OPTIONS, resolveConsumerPayload } from "./payload-options.ts";
-import type { RedeliveryDelays } from "./redelivery-backoff.ts";
+import { optionalBackoff, type RedeliveryDelays } from "./redelivery-backoff.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 import { resolvePattern } from "./topics-pattern.ts";
 
@@ -126,7 +128,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRea
     interceptors: checkInterceptors(o.interceptors, CONSUMER_HOOKS),
     onReachedEndOfTopic: optionalFunction("onReachedEndOfTopic", o.onReachedEndOfTopic),
     onGap: optionalFunction("onGap", o.onGap),
-    autoUpdatePartitionsIntervalMs: wholeNumber(
+    autoUpdatePartitionsIntervalMs: duration(
       "autoUpdatePartitionsIntervalMs",
       o.autoUpdatePartitionsIntervalMs,
       60_000,
@@ -194,7 +196,7 @@ function resolveTopicsPattern(o: ConsumerOptions<unknown>): Pick<ResolvedConsume
   if (o.topicsPattern === undefined && o.subscriptionTopicsMode !== undefined) {
     throw new InvalidConfigurationError("subscriptionTopicsMode needs a topicsPattern");
   }
-  const everyMs = wholeNumber("patternAutoDiscoveryPeriodMs", o.patternAutoDiscoveryPeriodMs, 60_000);
+  const everyMs = duration("patternAutoDiscoveryPeriodMs", o.patternAutoDiscoveryPeriodMs, 60_000);
   return {
     topicsPattern: o.topicsPattern === undefined ? undefined : resolvePattern(o.topicsPattern, mode),
     patternAutoDiscoveryPeriodMs: everyMs,
@@ -238,7 +240,7 @@ function resolveAcknowledging(
   defaults: Defaults,
 ): Pick<ResolvedConsumerOptions, Acknowledging> {
   return {
-    acknowledgmentGroupTimeMs: wholeNumber("acknowledgmentGroupTimeMs", o.acknowledgmentGroupTimeMs, 100),
+    acknowledgmentGroupTimeMs: duration("acknowledgmentGroupTimeMs", o.acknowledgmentGroupTimeMs, 100),
     maxAcknowledgmentGroupSize: wholeNumber("maxAcknowledgmentGroupSize", o.maxAcknowledgmentGroupSize, 1000, 1),
     ackReceiptEnabled: trueOrFalse("ackReceiptEnabled", o.ackReceiptEnabled, false),
     batchIndexAckEnabled: trueOrFalse("batchIndexAckEnabled", o.batchIndexAckEnabled, defaults.batchIndexAckEnabled),
@@ -247,15 +249,15 @@ function resolveAcknowledging(
 }
 
 function resolveRedelivery(o: ConsumerOptions<unknown>): RedeliveryDelays {
-  const ackTimeoutMs = wholeNumber("ackTimeoutMs", o.ackTimeoutMs, 0);
+  const ackTimeoutMs = duration("ackTimeoutMs", o.ackTimeoutMs, 0);
   if (ackTimeoutMs > 0 && ackTimeoutMs < 1000) {
     throw new InvalidConfigurationError(`ackTimeoutMs must be 0 or at least 1000, not ${ackTimeoutMs}`);
   }
   return {
     ackTimeoutMs,
-    ackTimeoutRedeliveryBackoff: optionalFunction("ackTimeoutRedeliveryBackoff", o.ackTimeoutRedeliveryBackoff),
-    negativeAckRedeliveryDelayMs: wholeNumber("negativeAckRedeliveryDelayMs", o.negativeAckRedeliveryDelayMs, 60_000),
-    negativeAckRedeliveryBackoff: optionalFunction("negativeAckRedeliveryBackoff", o.negativeAckRedeliveryBackoff),
+    ackTimeoutRedeliveryBackoff: optionalBackoff("ackTimeoutRedeliveryBackoff", o.ackTimeoutRedeliveryBackoff),
+    negativeAckRedeliveryDelayMs: delay("negativeAckRedeliveryDelayMs", o.negativeAckRedeliveryDelayMs, 60_000),
+    negativeAckRedeliveryBackoff: optionalBackoff("negativeAckRedeliveryBackoff", o.negativeAckRedeliveryBackoff),
     delaysAborted: (o.negativeAckRedeliveryDelayMs ?? o.negativeAckRedeliveryBackoff) !== undefined,
   };
 }

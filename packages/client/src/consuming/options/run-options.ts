@@ -4,6 +4,7 @@ import type { Message } from "../../messages/message.ts";
 import {
   checkOptions,
   describe,
+  duration,
   optionalFunction,
   signalError,
   trueOrFalse,
@@ -197,7 +198,7 @@ export function resolveRunOptions(
     circuitBreaker: resolveCircuitBreaker(options.circuitBreaker),
     onError: optionalFunction("onError", options.onError),
     handlerTimeoutMs:
-      options.handlerTimeoutMs === undefined ? undefined : wholeNumber("handlerTimeoutMs", options.handlerTimeoutMs, 0),
+      options.handlerTimeoutMs === undefined ? undefined : duration("handlerTimeoutMs", options.handlerTimeoutMs, 0),
     signal,
     transactionTimeoutMs: resolveTransaction(options.transaction),
     batches: call === "run" ? undefined : resolveBatches(options),
@@ -208,7 +209,7 @@ function resolveBatches({ maxMessages, maxBytes, maxWaitMs }: RunBatchesOptions<
   return {
     maxMessages: wholeNumber("maxMessages", maxMessages, 100, 1),
     maxBytes: wholeNumber("maxBytes", maxBytes, 10 * 1024 * 1024, 1),
-    maxWaitMs: wholeNumber("maxWaitMs", maxWaitMs, 100),
+    maxWaitMs: duration("maxWaitMs", maxWaitMs, 100),
   };
 }
 

@@ -15,6 +15,7 @@ export interface InboxWorkers {
 
 export interface InboxParts {
   readonly subscription: string;
+  readonly startsAtLatest: boolean;
   readonly hooks: ConsumerHooks;
   readonly source: MessageSource;
 }
@@ -31,13 +32,24 @@ export class Inbox {
   /** Messages that the application has returned. Created when the first message is returned. */
   #returned: WeakSet<ReceivedMessage> | undefined;
 
-  constructor({ telemetry, turn, pace, pool, runtime }: ClientContext, { subscription, source, hooks }: InboxParts) {
+  constructor(
+    { telemetry, turn, pace, pool, runtime }: ClientContext,
+    { subscription, source, hooks, startsAtLatest }: InboxParts,
+  ) {
     this.#hooks = hooks;
     const taken = (message: ReceivedMessage): ReceivedMessage => {
       message.entry.owner.messages.taken(message);
       return this.consumed(message);
     };
-    this.queue = new ReceiveQueue({ clock: runtime.clock, turn, pace, source, taken, onTimeout: () => pool.doubt() });
+    this.queue = new ReceiveQueue({
+      clock: runtime.clock,
+      turn,
+      pace,
+      source,
+      taken,
+      startsAtLatest,
+      onTimeout: () => pool.doubt(),
+    });
     this.#removeGauge = telemetry?.receiveQueue({
       subscription,
       queued: () => ({ messages: this.queue.length, bytes: this.queue.bytes }),

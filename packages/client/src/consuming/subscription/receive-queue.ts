@@ -48,6 +48,8 @@ export interface ReceiveQueueOptions {
   readonly turn: Turn;
   readonly pace: FailurePace;
   readonly source: MessageSource;
+  /** Whether a new subscription of this consumer skips the messages that the topic already has. */
+  readonly startsAtLatest?: boolean;
   /** Called when the time limit of a receive expires. */
   onTimeout?(): void;
   /** Called when a message leaves the queue. Returns the message that the application receives. */
@@ -59,6 +61,7 @@ export class ReceiveQueue {
   readonly #options: ReceiveQueueOptions;
   #messages = new Ring<ReceivedMessage>();
   #bytes = 0;
+  #hasReceived = false;
   /** Number of messages that workers have claimed but not started to process. */
   #claimed = 0;
   /** The waiting receives, oldest first. */
@@ -115,6 +118,7 @@ export class ReceiveQueue {
   push(messages: readonly ReceivedMessage[]): void {
     if ((this.#ended ?? this.#ending) !== undefined) return;
     for (const message of messages) {
+      this.#hasReceived = true;
       const waiter = this.#messages.length === 0 ? this.#nextWaiter() : undefined;
       if (waiter === undefined) {
         this.#messages.push(message);
@@ -130,6 +134,7 @@ export class ReceiveQueue {
   putBack(messages: readonly ReceivedMessage[]): void {
     const last = messages.at(-1);
     if (this.#ended !== undefined || last === undefined) return;
+    this.#hasReceived = true;
     const queued = this.#messages;
     const merged = new Ring<ReceivedMessage>();
     // Messages of other partitions stay in front as long as an earlier one of this partition follows them.
@@ -198,7 +203,7 @@ export class ReceiveQueue {
     this.#waiters.add(waiter);
     if (!hasMessage) this.#options.source.demand();
     if (timeoutMs === undefined && signal === undefined) return waiter.promise;
-    return this.#bounded(waiter, timeoutMs, signal);
+    return this.#bounded(waiter, timeoutMs && Math.ceil(timeoutMs), signal);
   }
 
   /** Rejects a waiting receive. */
@@ -277,6 +282,15 @@ export class ReceiveQueue {
     if (this.#waiters.delete(waiter)) waiter.resolve(failure(error));
   }
 
+  #timeoutError(timeoutMs: number): PulsarError {
+    const { source, startsAtLatest } = this.#options;
+    const advice =
+      startsAtLatest && !this.#hasReceived && source.connectionError === undefined
+        ? '; a new subscription skips earlier messages, unless it is created with initialPosition: "Earliest"'
+        : "";
+    return timedOut(`no message arrived within ${timeoutMs} ms${advice}`, source.connectionError);
+  }
+
   #bounded(waiter: Waiter, timeoutMs: number | undefined, signal: AbortSignal | undefined): Promise<ReceivedMessage> {
     const give = (error: PulsarError): void => {
       // A receive that only waits for the event loop has not timed out.
@@ -291,9 +305,7 @@ export class ReceiveQueue {
     const timer =
       timeoutMs === undefined
         ? undefined
-        : new TimeLimit(this.#options.clock, timeoutMs, () =>
-            give(timedOut(`no message arrived within ${timeoutMs} ms`, this.#options.source.connectionError)),
-          ).start();
+        : new TimeLimit(this.#options.clock, timeoutMs, () => give(this.#timeoutError(timeoutMs))).start();
     return waiter.promise.finally(() => {
       timer?.cancel();
       signal?.removeEventListener("abort", onAbort);

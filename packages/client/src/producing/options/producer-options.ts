@@ -6,6 +6,8 @@ import { parseTopic } from "../../messages/parse-topic.ts";
 import type { ProducerMessage } from "../../messages/producer-message.ts";
 import {
   checkObject,
+  delay,
+  duration,
   knownOptions,
   oneOf,
   optionalFunction,
@@ -212,6 +214,16 @@ export interface ResolvedProducerOptions extends ResolvedProducerPayloadOptions 
   readonly key?: KeyOf | undefined;
   /** The partitions that wait for exclusive access in the queue of their broker. */
   readonly queued: Set<object>;
+  /** Only for a producer that the client keeps by itself. */
+  readonly rest?: Rest | undefined;
+}
+
+/** Lets the partitions of an idle producer postpone their registration after they have lost their topic or connection. */
+export interface Rest {
+  /** Returns whether no message is on its way to any partition. */
+  isIdle(): boolean;
+  /** The partitions that have a connection, and register once they are woken. */
+  readonly resting: Set<{ wake(): Promise<void> }>;
 }
 
 export type KeyOf = (value: never) => string | Uint8Array;
@@ -234,7 +246,7 @@ export function resolveProducerOptions<T>(
     topic,
     producerName: optionalText("producerName", o.producerName),
     properties: textRecord("properties", o.properties),
-    sendTimeoutMs: wholeNumber("sendTimeoutMs", o.sendTimeoutMs, 30_000),
+    sendTimeoutMs: duration("sendTimeoutMs", o.sendTimeoutMs, 30_000),
     maxPendingMessages: wholeNumber(
       "maxPendingMessages",
       o.maxPendingMessages,
@@ -248,7 +260,7 @@ export function resolveProducerOptions<T>(
       1,
     ),
     blockIfQueueFull: trueOrFalse("blockIfQueueFull", o.blockIfQueueFull, false),
-    queueFullGraceMs: wholeNumber("queueFullGraceMs", o.queueFullGraceMs, DEFAULTS.name.producer.queueFullGraceMs),
+    queueFullGraceMs: duration("queueFullGraceMs", o.queueFullGraceMs, DEFAULTS.name.producer.queueFullGraceMs),
     ...resolveBatching(o),
     ...resolvePayloadOptions(o, compressions),
     ...resolveRouting(o),
@@ -273,7 +285,7 @@ function checkScalable(o: ProducerOptions): void {
 }
 
 function resolveUpdates(o: ProducerOptions): number {
-  const everyMs = wholeNumber("autoUpdatePartitionsIntervalMs", o.autoUpdatePartitionsIntervalMs, 60_000);
+  const everyMs = duration("autoUpdatePartitionsIntervalMs", o.autoUpdatePartitionsIntervalMs, 60_000);
   return trueOrFalse("autoUpdatePartitions", o.autoUpdatePartitions, true) ? everyMs : 0;
 }
 
@@ -291,7 +303,7 @@ function resolveBatching(o: ProducerOptions): Pick<ResolvedProducerOptions, Batc
     batchingEnabled: trueOrFalse("batchingEnabled", o.batchingEnabled, o.chunkingEnabled !== true),
     batchingMaxMessages: wholeNumber("batchingMaxMessages", o.batchingMaxMessages, 1000, 1),
     batchingMaxBytes: wholeNumber("batchingMaxBytes", o.batchingMaxBytes, 128 * 1024, 1),
-    batchingMaxPublishDelayMs: delayMs === undefined ? undefined : wholeNumber("batchingMaxPublishDelayMs", delayMs, 1),
+    batchingMaxPublishDelayMs: delayMs === undefined ? undefined : delay("batchingMaxPublishDelayMs", delayMs, 1),
     batchingType: oneOf(
       "batchingType",
       o.batchingType,

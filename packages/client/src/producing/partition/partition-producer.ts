@@ -122,6 +122,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   readonly #createdMs: number;
   /** The last entry with a receipt. */
   #lastStored: StoredEntriesQuery["after"];
+  /** The highest sequence id that this producer has stored on the current cluster, outside of transactions. */
+  #highestStored = -1;
   /** Whether the topic accepts no more messages. */
   #terminated = false;
   /** Set from a rejection of all pending messages until one is stored. */
@@ -351,7 +353,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#state = { kind: "closing" };
     // Ignore failed sends here. Each send's own promise reports the failure.
     await flushed.catch(ignoreFailure);
-    const { connection } = this.#attachment;
+    const connection = this.#registeredOn;
     this.#endWith(closed(this.topic));
     if (connection === undefined) return;
     await this.#registration.withdraw(connection);
@@ -368,9 +370,13 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
 
   /** Rejects all messages, and closes the producer. */
   abort(error: PulsarError): void {
-    const { connection } = this.#attachment;
+    const connection = this.#registeredOn;
     this.#endWith(error);
     if (connection !== undefined) void this.#registration.withdraw(connection);
+  }
+
+  get #registeredOn(): Connection | undefined {
+    return this.#options.rest?.resting.has(this) ? undefined : this.#attachment.connection;
   }
 
   standBack(): void {
@@ -414,6 +420,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   }
 
   onDetached(detachment: Detachment): void {
+    this.#options.rest?.resting.delete(this);
     // The connection ignores later receipts, even if it stays open.
     this.#queue.lostAnswers();
     this.#queue.disconnect();
@@ -443,6 +450,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#queue.rejectTransactions(ofTransactions);
     this.#queue.restartChunks(-1);
     this.#wire.highestWritten = -1;
+    this.#highestStored = -1;
     this.#registration.onOtherCluster();
   }
 
@@ -453,6 +461,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     if (stored) this.#stats.onStored(send.count, send.payload.length, latencyMs);
     else this.#stats.onFailed(send.count);
     if (send.isDuplicate) this.#onDuplicate(send);
+    else if (stored) this.#checkRepeat(send);
     this.#telemetry?.entrySettled(latencyMs / 1000, stored);
     if (stored) this.#sequenceIds.onStored(send.highestSequenceId);
     if (stored) this.#context.memoryLimit.storedEntries++;
@@ -474,6 +483,19 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
       `${topic}: the broker has dropped the message with sequenceId ${sequenceId} as a duplicate, because ${this.name} had already used that id or a higher one; give new messages ids above the producer's lastSequenceId, and check isDuplicate in the result of send`,
       `duplicate ${topic}`,
     );
+  }
+
+  /** Warns if the broker has stored an id twice. A transaction does not count, because it is repeated after an abort. */
+  #checkRepeat({ first, sequenceId, highestSequenceId }: PendingSend): void {
+    if (first?.transaction !== undefined) return;
+    const { topic } = this.#options;
+    if (sequenceId === this.#highestStored && first?.sequenceId !== undefined && topic.persistent) {
+      this.#context.warnings.once(
+        `${topic}: the broker has stored two messages with sequenceId ${sequenceId}; to drop such copies, turn on deduplication for the topic or its namespace`,
+        `stored twice ${topic}`,
+      );
+    }
+    if (highestSequenceId > this.#highestStored) this.#highestStored = highestSequenceId;
   }
 
   #warnOfMissingName(): void {
@@ -524,6 +546,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     return new Attachment(this.#context, {
       topic: this.topic,
       attach: (connection) => this.#attach(connection),
+      rests: (connection) => this.#rests(connection),
       isAwaited: () => this.#isAwaited,
       remainingMs: () => (this.#limit.isRunning ? this.#limit.remainingMs : undefined),
       isFinal: (error, everAttached, isLasting) => this.#isFinal(error, everAttached, isLasting),
@@ -535,6 +558,23 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
       },
       onFailed: (error) => this.#endWith(error),
     });
+  }
+
+  /** Lets an idle producer keep a new connection without registering there. The connection reports its end as usual. */
+  #rests(connection: Connection): boolean {
+    const { rest } = this.#options;
+    if (!this.#opened || !connection.open || rest?.isIdle() !== true) return false;
+    this.#wire.detach();
+    connection.attachProducer(this.#registration.producerId, this);
+    rest.resting.add(this);
+    return true;
+  }
+
+  /** Registers a resting producer. Resolves after the first attempt, whatever its result. */
+  async wake(): Promise<void> {
+    if (!this.#options.rest?.resting.delete(this)) return;
+    this.#attachment.connection?.detachProducer(this.#registration.producerId);
+    await this.#attachment.wake();
   }
 
   async #attach(connection: Connection): Promise<void> {
@@ -589,6 +629,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#state = { kind: "ended", error };
     if (this.#opened) this.#onEnded?.(error);
     if (this.#opened && error.code === "ProducerFenced") this.#access?.fence(error);
+    this.#options.rest?.resting.delete(this);
     this.#access?.leave(this);
     this.#registration.leaveQueue();
     this.#telemetry?.closed();

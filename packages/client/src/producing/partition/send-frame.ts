@@ -122,8 +122,9 @@ function addMessage(metadata: MessageMetadata, message: ProducerMessage, publish
   }
   if (eventTime !== undefined) metadata.eventTime = eventTime;
   if (message.data === null) metadata.nullValue = true;
-  if (deliverAt !== undefined) metadata.deliverAtTime = deliverAt;
-  else if (deliverAfterMs !== undefined) metadata.deliverAtTime = publishTimeMs + deliverAfterMs;
+  if (deliverAt !== undefined) metadata.deliverAtTime = Math.ceil(deliverAt);
+  else if (deliverAfterMs !== undefined && deliverAfterMs >= 0)
+    metadata.deliverAtTime = publishTimeMs + Math.ceil(deliverAfterMs);
   if (disableReplication === true) metadata.replicateTo = LOCAL_ONLY;
   else if (replicationClusters !== undefined) metadata.replicateTo = replicationClusters;
 }

@@ -60,9 +60,11 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
   };
 }
 
-/** Errors that end even an attached consumer, as a missing topic does. Time can lift a rate, a limit or a permission. */
+/**
+ * Errors that end even an attached consumer, as a missing topic does. Time can lift a rate, a limit or a permission, and
+ * a producer can give a topic its schema again.
+ */
 export const FINAL_FOR_CONSUMER: ReadonlySet<PulsarErrorCode> = new Set<PulsarErrorCode>([
-  "IncompatibleSchema",
   "InvalidTopicName",
   "SubscriptionNotFound",
   "Unsupported",

@@ -199,7 +199,7 @@ describe("reconsumeLater", () => {
     for (const wrong of [
       plain.consumer.reconsumeLater(await plain.next()),
       consumer.reconsumeLater(undefined as never),
-      consumer.reconsumeLater(message, { delayMs: -1 }),
+      consumer.reconsumeLater(message, { delayMs: Number.NaN }),
       consumer.reconsumeLater(message, { properties: { a: 1 as never } }),
       consumer.reconsumeLater(message, 5 as never),
     ]) {
