@@ -23,6 +23,7 @@ import { check } from "./suites/check.ts";
 import { clientAlone } from "./suites/client-alone.ts";
 import { clients } from "./suites/clients.ts";
 import { webConsole } from "./suites/console.ts";
+import { dev } from "./suites/dev.ts";
 import { durableLog } from "./suites/durable-log.ts";
 import { everyday, everydayReal } from "./suites/everyday.ts";
 import { exploring } from "./suites/explore.ts";
@@ -52,6 +53,7 @@ import { worstCases } from "./suites/worst-cases.ts";
 
 const suites: readonly Suite[] = [
   start,
+  dev,
   memory,
   storage,
   check,

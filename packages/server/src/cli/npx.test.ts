@@ -21,3 +21,16 @@ it.each([
   setTicker.mock.calls[0]?.[1]();
   expect(await Promise.race([ended, Promise.resolve("running")])).toBe(expected ? undefined : "running");
 });
+
+it.each([
+  ["pulsewire dev -- vite", true],
+  ["tsc && pulsewire dev -- node worker.js 2>&1", true],
+  ["pulsewire dev &", false],
+  ["vitest", false],
+])("dev follows the shell of the script %j: %s", (script, expected) => {
+  vi.stubEnv("npm_lifecycle_event", "dev");
+  vi.stubEnv("npm_lifecycle_script", script);
+  const setTicker = vi.fn<Clock["setTicker"]>();
+  awaitEndOfNpx({ setTicker } as unknown as Clock, true);
+  expect(setTicker.mock.calls.length > 0).toBe(expected);
+});

@@ -49,7 +49,7 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
   }),
   health: often("check whether a cluster is ready, or wait for it", async () => (await import("./health.ts")).health),
   gateway: often("serve the web console for any cluster", async () => (await import("./server-commands.ts")).gateway),
-  completion: often("print the completion for bash or zsh", async () => {
+  completion: rare("print the completion for bash or zsh", async () => {
     return (await import("@pulsewire/tools/commands/completion")).completionOf(COMMANDS);
   }),
   move: rare(

@@ -86,7 +86,7 @@ export class Application implements Disposable {
     this.#child = undefined;
     // The command can have died of a signal that this process has yet to handle.
     const isDraining = (await this.#hasReachedAll) || (await this.#witness?.wasSignalled());
-    if (!(await this.#family.endsWithin(isDraining ? DRAIN_MS : 0))) await this.#family.end();
+    await this.#family.end(isDraining ? DRAIN_MS : 0);
     this.#hasEnded = true;
     return code;
   }

@@ -13,6 +13,7 @@ import { type PrintNotice, shownTopic } from "./notice.ts";
 /** Number of a producer's entries without a dead letter after which its batches are no longer opened. */
 const OTHER_ENTRIES_MAX = 100;
 const REASON_LENGTH_MAX = 300;
+const NO_REASON = { ours: "no reason is stored (see deadLetterPolicy.reason)", others: "its client stores no reason" };
 
 export interface DeadLetterNoticeOptions {
   readonly sampler: MessageSampler;
@@ -24,7 +25,8 @@ export interface DeadLetterNoticeOptions {
 /** Prints each dead letter that a client stores, with its reason and a link to the console. */
 export function deadLetterNotices({ sampler, letterTopics, adminUrl, print }: DeadLetterNoticeOptions): Rule {
   return {
-    producer(seen, { topic: { name } }) {
+    producer(seen, { topic: { name }, session }) {
+      const isOurs = session.clientVersion.startsWith("Pulsewire-");
       let others = 0;
       return {
         stored(publication, { ledgerId, entryId }) {
@@ -40,7 +42,10 @@ export function deadLetterNotices({ sampler, letterTopics, adminUrl, print }: De
               const id = metadata.numMessagesInBatch === undefined ? place : `${place}:${index}`;
               // The id of a chunked message names its first chunk too.
               const hasId = (metadata.numChunksFromMsg ?? 1) <= 1;
-              print(seen.topic.name, [headline(name, properties), linkTo(adminUrl, name, hasId ? id : undefined)]);
+              print(seen.topic.name, [
+                headline(name, properties, isOurs),
+                linkTo(adminUrl, name, hasId ? id : undefined),
+              ]);
             }
           });
         },
@@ -49,11 +54,11 @@ export function deadLetterNotices({ sampler, letterTopics, adminUrl, print }: De
   };
 }
 
-function headline(topic: TopicName, properties: Readonly<Record<string, string>>): string {
+function headline(topic: TopicName, properties: Readonly<Record<string, string>>, isOurs: boolean): string {
   const { [LETTER.topic]: origin, [LETTER.subscription]: subscription } = properties;
   const from = origin === undefined ? "" : `, from ${shownTopic(withoutPartition(origin))}`;
   const by = subscription === undefined ? "" : `, subscription ${quoted(subscription)}`;
-  const reason = shortErrorOf({ properties }) ?? properties.EXCEPTION ?? "its client gives no reason";
+  const reason = shortErrorOf({ properties }) ?? properties.EXCEPTION ?? (isOurs ? NO_REASON.ours : NO_REASON.others);
   const short = reason.length > REASON_LENGTH_MAX ? `${reason.slice(0, REASON_LENGTH_MAX)}…` : reason;
   return `Dead letter in ${shownTopic(topic.partitionedTopicName)}${from}${by}: ${short}`;
 }

@@ -33,38 +33,42 @@ export class ProcessFamily {
 
   /** Sends a signal to all members, and to a process of the command that can have cleared its environment. */
   signal(signal: NodeJS.Signals, root?: number): void {
-    for (const pid of this.#members(root)) {
-      try {
-        process.kill(pid, signal);
-      } catch {
-        // The process has just ended, or belongs to another user.
-      }
-    }
+    const pids = new Set([root, ...this.#members(root).map(({ pid }) => pid)]);
+    for (const pid of pids) if (pid !== undefined) send(pid, signal);
   }
 
-  /** Resolves with true when no member is left, or with false after a time. */
-  async endsWithin(timeMs: number): Promise<boolean> {
-    const untilMs = this.#clock.monotonicMs() + timeMs;
-    while (this.#members().size > 0) {
-      if (this.#clock.monotonicMs() >= untilMs) return false;
+  /** Ends all members. Gives them `patienceMs` to end by themselves, then sends SIGTERM, and at last SIGKILL. */
+  async end(patienceMs = 0): Promise<void> {
+    const startMs = this.#clock.monotonicMs();
+    const asked = new Set<number>();
+    for (let members = this.#members(); members.length > 0; members = this.#members()) {
+      const waitedMs = this.#clock.monotonicMs() - startMs;
+      if (waitedMs >= patienceMs + END_MS) return this.signal("SIGKILL");
+      for (const { pid, parent } of waitedMs < patienceMs ? [] : members) {
+        // A watcher forwards the signal, and a second one can abort a drain. So a child waits for the end of its parent.
+        if (asked.has(pid) || members.some((other) => other.pid === parent)) continue;
+        asked.add(pid);
+        send(pid, "SIGTERM");
+      }
       await new Promise<void>((resolve) => this.#clock.setTimer(LOOK_MS, resolve));
     }
-    return true;
   }
 
-  /** Asks all members to end, and kills those that do not. */
-  async end(): Promise<void> {
-    this.signal("SIGTERM");
-    if (!(await this.endsWithin(END_MS))) this.signal("SIGKILL");
-  }
-
-  #members(root?: number): Set<number> {
+  #members(root?: number): Listed[] {
     const all = listProcesses();
     const job = all.find(({ pid }) => pid === process.pid)?.job;
-    const marked = all.filter((one) => one.job === job && one.hasVariable(`${FAMILY_VARIABLE}=${this.id}`));
-    const members = new Set([...(root === undefined ? [] : [root]), ...marked.map(({ pid }) => pid)]);
-    for (const member of members) for (const { pid, parent } of all) if (parent === member) members.add(pid);
-    return members;
+    const entry = `${FAMILY_VARIABLE}=${this.id}`;
+    const members = new Set(all.filter((one) => one.pid === root || (one.job === job && one.hasVariable(entry))));
+    for (const { pid } of members) for (const one of all) if (one.parent === pid) members.add(one);
+    return [...members];
+  }
+}
+
+function send(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // The process has just ended, or belongs to another user.
   }
 }
 
