@@ -1,16 +1,9 @@
 // Finds topics, messages and dead letters in the console of any cluster.
 import { type PulsarClient, stringSchema } from "@pulsewire/client";
-import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it } from "vitest";
 import { runsAll } from "../../suite.ts";
-import type { ConsolePage } from "./console-page.ts";
-
-export interface Browsing {
-  readonly view: ConsolePage;
-  readonly client: PulsarClient;
-  readonly admin: PulsarAdmin;
-  readonly namespace: string;
-}
+import { testStates } from "./check-states.ts";
+import type { Browsing, ConsolePage } from "./console-page.ts";
 
 const PATIENT = { timeout: 60_000 };
 
@@ -50,6 +43,8 @@ export async function addDeadLetters(client: PulsarClient, topic: string): Promi
 }
 
 export function testBrowsing(open: () => Promise<Browsing>): void {
+  testStates(open);
+
   it.runIf(runsAll)("sorts topics by backlog and by rate", async () => {
     const browsing = await open();
     const { view, client, namespace } = browsing;

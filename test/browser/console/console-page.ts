@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import type { PulsarClient } from "@pulsewire/client";
+import type { PulsarAdmin } from "@pulsewire/client/admin";
 import type { Cluster } from "@pulsewire/server";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
@@ -8,6 +10,14 @@ const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 
 /** Time in which the console must show something, on a busy machine, in ms. */
 const PATIENCE_MS = 30_000;
+
+/** A page, and the clients of the cluster that it shows. */
+export interface Browsing {
+  readonly view: ConsolePage;
+  readonly client: PulsarClient;
+  readonly admin: PulsarAdmin;
+  readonly namespace: string;
+}
 
 /** A page of the console in a browser. */
 export class ConsolePage {

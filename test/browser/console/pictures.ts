@@ -17,6 +17,8 @@ const PAGES: Readonly<Record<string, string>> = {
   sorted: "?sort=backlog",
   start: "topic/messages?topic=public/default/telemetry&start=at&at=10m",
   letters: "topic/letters?topic=public/default/orders-billing-DLQ",
+  letter: "topic/messages?topic=public/default/orders-billing-DLQ",
+  states: "topic/messages?topic=public/default/orders&subscription=billing&start=oldest",
   produce: "topic/produce?topic=public/default/orders",
   editor: "topic/produce?topic=public/default/orders&edit=json",
   schema: "topic/schema?topic=public/default/orders",
@@ -72,7 +74,7 @@ try {
     if (button !== undefined) await page.getByRole("button", { name: button, exact: true }).first().click();
     if (typed !== undefined) await page.getByLabel("Name", { exact: true }).fill(typed);
     await page.waitForTimeout(button === undefined ? 2500 : 1000);
-    if (name === "messages") {
+    if (name === "messages" || name === "letter") {
       // The rows move while messages arrive, so a click with the mouse would miss.
       await page.locator(".whole-row").nth(3).dispatchEvent("click");
       await page.waitForTimeout(1000);

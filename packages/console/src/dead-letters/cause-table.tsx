@@ -16,13 +16,17 @@ export function CauseTable({ causes, onFilter }: CauseTableProps): ReactNode {
   const columns = useMemo(
     (): Column<CauseGroup>[] => [
       { title: "Letters", isNumber: true, cell: ({ letters }) => count(letters) },
-      { title: "Cause", isWide: true, cell: ({ cause }) => <span className="line">{cause ?? "No reason given"}</span> },
+      {
+        title: "Cause",
+        isWide: true,
+        cell: ({ text }) => text ?? "No reason given",
+      },
       {
         title: "Filter",
-        cell: ({ cause, filter }) => (
+        cell: ({ text, filter }) => (
           <button
             type="button"
-            aria-label={`Show only ${cause ?? "those without a reason"}`}
+            aria-label={`Show only ${text ?? "those without a reason"}`}
             onClick={() => onFilter(filter)}
           >
             Show only

@@ -1,8 +1,9 @@
 import { LETTER } from "@pulsewire/protocol/letters";
-import { originOf } from "@pulsewire/workbench/letters/find-letter";
+import { originalIdOf } from "@pulsewire/workbench/letters/letter";
+import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
 import { readMessage } from "@pulsewire/workbench/messages/read-message";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
-import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { parseTopic, partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
@@ -57,11 +58,18 @@ export function MessageDetail({ topic, id, message, onClose }: MessageDetailProp
 
 function Found({ topic, message }: { topic: TopicRef; message: SeenMessage }): ReactNode {
   const { url } = useCluster();
+  const error = errorTextOf(message);
   return (
     <div className="body">
-      <Facts message={message} />
+      {error !== undefined && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard must be able to scroll it.
+        <p className="failure" tabIndex={0}>
+          {error}
+        </p>
+      )}
       {message.problem !== undefined && <p className="bad">The value cannot be decoded: {message.problem}</p>}
       <Payload data={message.data} content={message.content} />
+      <Facts message={message} />
       <div className="row">
         <ViewLink view={topicView(topic, "produce", { copy: message.id })} className="button">
           Edit and resend
@@ -76,6 +84,7 @@ function Found({ topic, message }: { topic: TopicRef; message: SeenMessage }): R
 
 function Facts({ message }: { message: SeenMessage }): ReactNode {
   const { key, eventTime, batchIndex, batchSize, partition, schemaVersion, replicatedFrom } = message;
+  const shownAbove: string[] = errorTextOf(message) === undefined ? [] : [LETTER.error, LETTER.errorMessage];
   return (
     <dl className="facts">
       {key !== undefined && <Fact title="Key">{key}</Fact>}
@@ -89,11 +98,13 @@ function Facts({ message }: { message: SeenMessage }): ReactNode {
         <Fact title="Replicated">{`from ${replicatedFrom}`}</Fact>
       )}
       <Origin message={message} />
-      {Object.entries(message.properties).map(([name, value]) => (
-        <Fact key={name} title={name}>
-          {value}
-        </Fact>
-      ))}
+      {Object.entries(message.properties)
+        .filter(([name]) => !shownAbove.includes(name))
+        .map(([name, value]) => (
+          <Fact key={name} title={name}>
+            {value}
+          </Fact>
+        ))}
     </dl>
   );
 }
@@ -110,9 +121,18 @@ function Fact({ title, children }: { title: string; children: ReactNode }): Reac
 /** Leads from a dead letter to the message that it is a copy of. */
 function Origin({ message }: { message: SeenMessage }): ReactNode {
   const { [LETTER.topic]: topic = "" } = message.properties;
-  const id = originOf(message);
+  const original = originalIdOf(message);
   const source = topic === "" ? undefined : parseTopic(topic);
-  if (id === undefined || source === undefined) return null;
+  const { data: partitions } = useAnswer(
+    ["partitions", topic],
+    ({ admin }, signal) => admin.topics.partitions(topic, { signal }).catch(() => null),
+    { enabled: source !== undefined },
+  );
+  if (original === undefined || source === undefined || partitions === undefined) return null;
+  const { ledgerId, entryId, batchIndex } = original;
+  // Go's client writes the partition 0 for a topic without partitions. Reading that partition could create it.
+  const partition = partitions === 0 ? partitionIndex(source.name) : (original.partition ?? -1);
+  const id = [ledgerId, entryId, partition, ...(batchIndex === undefined ? [] : [batchIndex])].join(":");
   return (
     <Fact title="Copy of">
       <ViewLink view={topicView(source, "messages", { message: id })}>{`${source.localName} ${id}`}</ViewLink>

@@ -1,7 +1,7 @@
 import { toJsonLines } from "@pulsewire/workbench/messages/line-writer";
 import { hasId, type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { problemOf } from "../cluster/access/problem.ts";
 import type { FeedState } from "../cluster/messages/message-feed.ts";
 import { ActionButton } from "../ui/action-button.tsx";
@@ -14,6 +14,7 @@ import { useSettled } from "../ui/use-settled.ts";
 import { topicView, useViewState, useWholeViewState, ViewLink, type ViewState } from "../views/view-state.tsx";
 import { MessageDetail } from "./message-detail.tsx";
 import { useStart } from "./start-choice.tsx";
+import { useStateColumn } from "./state-column.tsx";
 import { useFeed } from "./use-feed.ts";
 
 /** Number of stored entries to read at first, without and with a filter. */
@@ -32,6 +33,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: Another start ends the pause.
   useEffect(() => setPaused(false), [reading]);
   const state = useFeed({ topic, matches: filter.matches, reading, isPaused });
+  const states = useStateColumn(topic, state.messages);
   const isForward = "start" in reading && reading.start.kind !== "newest";
   const oldestFirst = isForward ? state.messages : [...state.messages].reverse();
   const warning = filter.warning("message so far");
@@ -51,6 +53,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
             Export
           </ActionButton>
         </FilterBar>
+        {states.choice}
         {warning !== undefined && (
           <p className="warn filter-help" role="status">
             {warning}
@@ -67,6 +70,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
           <Messages
             topic={topic}
             state={state}
+            stateColumn={states.column}
             selected={selected}
             isFiltered={filterText.trim() !== ""}
             isForward={isForward}
@@ -109,6 +113,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
 interface MessagesProps {
   topic: TopicRef;
   state: FeedState;
+  stateColumn: Column<SeenMessage> | undefined;
   selected: string;
   isFiltered: boolean;
   isForward: boolean;
@@ -117,11 +122,12 @@ interface MessagesProps {
 function Messages({
   topic,
   state: { messages, error, read, isOpen, isWhole },
+  stateColumn,
   selected,
   isFiltered,
   isForward,
 }: MessagesProps): ReactNode {
-  const columns = useMemo(() => columnsOf(topic, selected === ""), [topic, selected]);
+  const columns = columnsOf(topic, selected === "", stateColumn);
   if (messages.length > 0) {
     return (
       <DataTable
@@ -153,11 +159,17 @@ function Messages({
   );
 }
 
-function columnsOf(topic: TopicRef, hasRoom: boolean): Column<SeenMessage>[] {
+function columnsOf(topic: TopicRef, hasRoom: boolean, state: Column<SeenMessage> | undefined): Column<SeenMessage>[] {
   const id: Column<SeenMessage> = {
     title: "Id",
     isExtra: true,
     cell: ({ id }) => <span className="mono soft">{id}</span>,
+  };
+  const size: Column<SeenMessage> = {
+    title: "Size",
+    isNumber: true,
+    isExtra: true,
+    cell: ({ data }) => bytes(data.length),
   };
   return [
     {
@@ -169,6 +181,7 @@ function columnsOf(topic: TopicRef, hasRoom: boolean): Column<SeenMessage>[] {
       ),
     },
     ...(hasRoom ? [id] : []),
+    ...(state === undefined ? [] : [state]),
     { title: "Key", isExtra: true, cell: ({ key }) => <span className="mono key">{key ?? ""}</span> },
     {
       title: "Value",
@@ -179,7 +192,7 @@ function columnsOf(topic: TopicRef, hasRoom: boolean): Column<SeenMessage>[] {
         </span>
       ),
     },
-    { title: "Size", isNumber: true, isExtra: true, cell: ({ data }) => bytes(data.length) },
+    ...(hasRoom ? [size] : []),
   ];
 }
 

@@ -14,22 +14,27 @@ interface Figure {
   /** The name in the URL. */
   readonly id: string;
   readonly title: string;
-  readonly of: (state: TopicState) => number;
+  /** Returns `undefined` until the figure is known. */
+  readonly of: (state: TopicState) => number | undefined;
+  /** What to sort by until then. */
+  readonly estimate?: (state: TopicState) => number;
   readonly shown: (value: number) => ReactNode;
 }
 
-// Until the page has two samples, a rate is the broker's average of the last minute.
+// A rate needs two samples. The broker's own rate is that of an earlier minute, so it is 0 for a topic that has just got busy.
 const FIGURES: readonly Figure[] = [
   {
     id: "in",
     title: "In",
-    of: ({ history, stats }) => currentRate(history, (s) => s.received) ?? stats.msgRateIn,
+    of: ({ history }) => currentRate(history, (s) => s.received),
+    estimate: ({ stats }) => stats.msgRateIn,
     shown: rate,
   },
   {
     id: "out",
     title: "Out",
-    of: ({ history, stats }) => currentRate(history, (s) => s.delivered) ?? stats.msgRateOut,
+    of: ({ history }) => currentRate(history, (s) => s.delivered),
+    estimate: ({ stats }) => stats.msgRateOut,
     shown: rate,
   },
   {
@@ -61,7 +66,7 @@ export function TopicTable({ topics, selection }: TopicTableProps): ReactNode {
   const { states, examined } = useSurvey(chosen && selection ? topics : [], (chosen && selection) ?? "");
   const rankOf = ({ name }: ListedTopic): number => {
     const state = states?.get(name);
-    return state === undefined || chosen === undefined ? -1 : chosen.of(state);
+    return state === undefined || chosen === undefined ? -1 : (chosen.of(state) ?? chosen.estimate?.(state) ?? 0);
   };
   const rows = chosen === undefined ? topics : [...topics].sort((a, b) => rankOf(b) - rankOf(a));
   const columns: Column<ListedTopic>[] = [
@@ -108,5 +113,7 @@ export function TopicTable({ topics, selection }: TopicTableProps): ReactNode {
 /** Shows a figure of a topic, which is only requested while its row is visible. */
 function FigureCell({ topic, figure }: { topic: ListedTopic; figure: Figure }): ReactNode {
   const { data } = useTopic(topic, 3000);
-  return data === undefined ? <span className="faint">…</span> : figure.shown(figure.of(data));
+  if (data === undefined) return <span className="faint">…</span>;
+  const value = figure.of(data);
+  return value === undefined ? "–" : figure.shown(value);
 }

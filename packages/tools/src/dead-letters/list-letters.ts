@@ -60,7 +60,8 @@ export async function groupsOf(
   const causes = new Causes();
   for await (const letter of letters) causes.add(letter);
   const groups = causes.groups();
-  const lines = (): string[] => groups.map((group) => JSON.stringify({ ...group, cause: group.cause ?? null }));
+  const lines = (): string[] =>
+    groups.map(({ cause = null, letters, filter }) => JSON.stringify({ cause, letters, filter }));
   return {
     groups,
     ungrouped: causes.ungrouped,

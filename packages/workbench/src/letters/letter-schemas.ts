@@ -6,8 +6,7 @@ import type { SeenMessage } from "../messages/seen-message.ts";
 import { schemasOf } from "../topics/schemas.ts";
 import { partitionIndex } from "../topics/topic-name.ts";
 import { UsageError } from "../usage-error.ts";
-import { originOf } from "./find-letter.ts";
-import type { Letter } from "./letter.ts";
+import { type Letter, originalIdOf } from "./letter.ts";
 
 /** Types whose bytes mean something else with another version of the schema. */
 const POSITIONAL: readonly string[] = ["AVRO", "KEY_VALUE"];
@@ -45,11 +44,11 @@ export class LetterSchemas {
   /** Reads the first message of the original's entry, because all messages of a batch have the same schema. */
   async #originalOf(letter: Letter): Promise<SeenMessage | undefined> {
     const { source } = letter;
-    // C++'s client writes an id as (1,2,-1,-1), and Go's has the partition 0 for a topic without partitions.
-    const [ledgerId, entryId, named = "-1"] = originOf(letter)?.match(/-?\d+/g) ?? [];
-    if (entryId === undefined) return undefined;
+    const id = originalIdOf(letter);
+    if (id === undefined) return undefined;
+    const { ledgerId, entryId, partition: named = -1 } = id;
     const partitions = await this.#cluster.admin.topics.partitions(source.name);
-    const partition = partitions === 0 ? partitionIndex(source.name) : Number(named);
+    const partition = partitions === 0 ? partitionIndex(source.name) : named;
     if (partitions > 0 && (partition < 0 || partition >= partitions)) return undefined;
     return readMessage(this.#cluster, source, `${ledgerId}:${entryId}:${partition}`);
   }

@@ -19,6 +19,12 @@ export function isLetterTopicOf({ name }: TopicRef, origin: Origin): boolean {
   return isOwn || name === sharedNameOf(origin);
 }
 
+/** Returns the subscription in the default name of a topic's retry or dead-letter topic, or `undefined` for other names. */
+export function subscriptionInName(name: string, topic: string): string | undefined {
+  const rest = name.startsWith(topic) ? name.slice(topic.length) : "";
+  return /^(?:-partition-\d+)?-(.+)-(?:DLQ|RETRY)$/s.exec(rest)?.[1];
+}
+
 /** Before Pulsar 2.8, all topics of a namespace shared this one. Java's and Go's clients still use it if it exists. */
 function sharedNameOf({ topic, subscription }: Origin): string {
   return `persistent://${topic.namespace}/${subscription}${DEAD_LETTER_SUFFIX}`;

@@ -1,8 +1,8 @@
 import type { MessageId } from "@pulsewire/client";
 import { hasCredibleOrigin, LETTER } from "@pulsewire/protocol/letters";
 import type { SeenMessage } from "../messages/seen-message.ts";
+import { parseId, type WrittenId } from "../messages/written-id.ts";
 import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
-import { originOf } from "./find-letter.ts";
 
 /** A message in a dead-letter topic. */
 export interface Letter extends SeenMessage {
@@ -14,6 +14,21 @@ export interface Letter extends SeenMessage {
 
 /** Returns the topic that a message returns to, or `undefined` to leave the message out. */
 export type Addressing = (message: SeenMessage) => TopicRef | undefined;
+
+/** Returns the id that a letter contains if it is a copy of another message. */
+export function originOf({ properties }: Pick<SeenMessage, "properties">): string | undefined {
+  return properties[LETTER.originId] ?? properties[LETTER.oldOriginId];
+}
+
+/**
+ * Returns the parts of the original's id. Most clients write `7:12:3`, and those that are built on C++ `(7,12,3,-1)`. Go's
+ * client omits the index in the batch, and has the partition 0 for a topic without partitions. For a message in chunks,
+ * the result is the last chunk.
+ */
+export function originalIdOf(letter: Pick<SeenMessage, "properties">): WrittenId | undefined {
+  const last = originOf(letter)?.split(/;|->/).at(-1) ?? "";
+  return parseId(last.replace(/^\((.*)\)$/, "$1").replaceAll(",", ":"), true);
+}
 
 /** Returns the topic that a letter came from, or undefined if it does not say so. */
 export function sourceOf(letter: SeenMessage): TopicRef | undefined {
@@ -29,12 +44,9 @@ export function isFromHere(letter: Letter, { namespace }: TopicRef): boolean {
   return letter.source.namespace === namespace && hasCredibleOrigin(letter);
 }
 
-/**
- * Returns the number of the partition that a letter came from, if it names only the whole topic. The id of the original
- * has that number: `7:12:3` from most clients, and `(7,12,3,-1)` from those that are built on C++.
- */
+/** Returns the number of the partition that a letter came from, if it names only the whole topic. */
 export function originalPartition(letter: Letter): number | undefined {
   if (sourceOf(letter)?.name !== letter.source.name) return undefined;
-  const partition = /^\(?\d+[:,]\d+[:,](\d+)/.exec(originOf(letter) ?? "")?.[1];
-  return partition === undefined ? undefined : Number(partition);
+  const partition = originalIdOf(letter)?.partition;
+  return partition === -1 ? undefined : partition;
 }

@@ -3,6 +3,7 @@ import type { Cluster } from "../cluster.ts";
 import { type CauseGroup, Causes } from "../messages/letter-reason.ts";
 import { parseTopic, partitionNames, type TopicRef, wholeName } from "../topics/topic-name.ts";
 import { isFromHere, type Letter, sourceOf } from "./letter.ts";
+import { subscriptionInName } from "./letter-topics.ts";
 import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
 
 /** The letters of a dead-letter topic that are neither returned nor dismissed. */
@@ -28,9 +29,8 @@ export interface LetterGroup {
 /** Counts a letter in its group, and returns the key of the group. */
 export function addToGroups(groups: Map<string, LetterGroup>, letter: Letter): string {
   const source = parseTopic(wholeName(letter.source.name)) ?? letter.source;
-  const name = wholeName(letter.topic);
-  const rest = name.startsWith(source.name) ? name.slice(source.name.length) : "";
-  const subscription = letter.properties[LETTER.subscription] ?? /^(?:-partition-\d+)?-(.+)-DLQ$/s.exec(rest)?.[1];
+  const subscription =
+    letter.properties[LETTER.subscription] ?? subscriptionInName(wholeName(letter.topic), source.name);
   const key = JSON.stringify([source.name, subscription]);
   groups.set(key, { source, subscription, letters: (groups.get(key)?.letters ?? 0) + 1 });
   return key;

@@ -26,6 +26,11 @@ export interface Stretch {
 
 const NOTHING_RETURNED: CursorPlace = { markDeletePosition: "", readPosition: "", individuallyDeletedMessages: "" };
 
+/** Returns a stretch that includes the returned and dismissed letters. */
+export function wholeStretch(name: string, first: Position, last: Position): Stretch {
+  return { name, first, last, cursor: NOTHING_RETURNED, parts: {} };
+}
+
 /** Resolves with the stretches of those topics or partitions that exist and have open letters. */
 export async function stretchesOf(cluster: Cluster, names: readonly string[]): Promise<Stretch[]> {
   return (await Promise.all(names.map((name) => stretchOf(cluster, name)))).flat();

@@ -5,8 +5,8 @@ import type { SeenMessage } from "./seen-message.ts";
 const CAUSE_LENGTH_MAX = 200;
 const CAUSES_MAX = 1000;
 
-/** UUIDs, and words with a digit. */
-const VARIABLE = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b[a-z]*\d\w*/gi;
+/** UUIDs, words with a digit, and the sign that replaces them. */
+const VARIABLE = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b[a-z]*\d\w*|#/gi;
 
 type WithProperties = Pick<SeenMessage, "properties">;
 
@@ -23,16 +23,26 @@ export function shortErrorOf(letter: WithProperties): string | undefined {
 
 /** Returns the error of a dead letter in one line, with `#` for its numbers and ids, so that similar errors are equal. */
 export function causeOf(letter: WithProperties): string | undefined {
+  return maskedErrorOf(letter).cause;
+}
+
+/** Returns the cause of a letter, and what each `#` in it stands for. */
+function maskedErrorOf(letter: WithProperties): { cause: string | undefined; values: string[] } {
   const start = errorTextOf(letter)?.slice(0, 4 * CAUSE_LENGTH_MAX);
   const [, name = "", text = ""] = /^([^:]*)(.*)$/s.exec(start ?? "") ?? [];
   const line = `${name}${text.replace(VARIABLE, "#")}`.replace(/[\s\p{Cc}]+/gu, " ");
-  return start === undefined ? undefined : [...line].slice(0, CAUSE_LENGTH_MAX).join("").trim();
+  return {
+    cause: start === undefined ? undefined : [...line].slice(0, CAUSE_LENGTH_MAX).join("").trim(),
+    values: [...(name.match(/#/g) ?? []), ...(text.match(VARIABLE) ?? [])],
+  };
 }
 
 /** The dead letters with one cause. */
 export interface CauseGroup {
   /** `undefined` for the letters that do not say why. */
   readonly cause: string | undefined;
+  /** The cause with the numbers and ids that all of these letters have in common. */
+  readonly text: string | undefined;
   readonly letters: number;
   /** The filter that selects these letters. */
   readonly filter: string;
@@ -42,20 +52,22 @@ export interface CauseGroup {
 export class Causes {
   /** The number of letters whose causes came after too many others. */
   ungrouped = 0;
-  readonly #letters = new Map<string | undefined, number>();
+  readonly #groups = new Map<string | undefined, { letters: number; common: string[] }>();
 
   add(letter: WithProperties): void {
-    const cause = causeOf(letter);
-    const letters = this.#letters.get(cause) ?? 0;
-    if (letters === 0 && this.#letters.size >= CAUSES_MAX) this.ungrouped++;
-    else this.#letters.set(cause, letters + 1);
+    const { cause, values } = maskedErrorOf(letter);
+    const { letters, common } = this.#groups.get(cause) ?? { letters: 0, common: values };
+    if (letters === 0 && this.#groups.size >= CAUSES_MAX) this.ungrouped++;
+    else this.#groups.set(cause, { letters: letters + 1, common: common.map((v, i) => (v === values[i] ? v : "#")) });
   }
 
   /** Returns the groups, largest first. */
   groups(): CauseGroup[] {
-    const groups = [...this.#letters].map(([cause, letters]) => {
+    const groups = [...this.#groups].map(([cause, { letters, common }]) => {
       const written = cause === undefined ? "null" : `"${cause.replace(/["\\]/g, "\\$&")}"`;
-      return { cause, letters, filter: `letter.cause = ${written}` };
+      const values = common.values();
+      const text = cause?.replace(/#/g, () => values.next().value ?? "#");
+      return { cause, text, letters, filter: `letter.cause = ${written}` };
     });
     return groups.sort((a, b) => b.letters - a.letters);
   }

@@ -61,9 +61,15 @@ export function isSystemTopic({ namespace, localName }: TopicRef): boolean {
  * Returns whether a topic has the name of a dead-letter topic. The messages of a retry topic look the same, but their
  * consumers still process them, or already have.
  */
-export function isLetterTopic({ localName }: TopicRef): boolean {
-  if (partitionIndexOf(localName) >= 0 || /retry$|retries$/i.test(localName)) return false;
+export function isLetterTopic(topic: TopicRef): boolean {
+  const { localName } = topic;
+  if (partitionIndexOf(localName) >= 0 || isRetryTopic(topic)) return false;
   return /(^|[-_.])(dl[qt]|dead[-_.]?letters?)([-_.]|$)/i.test(localName);
+}
+
+/** Returns whether a topic has the name of a retry topic. */
+export function isRetryTopic({ localName }: TopicRef): boolean {
+  return /retry$|retries$/i.test(localName);
 }
 
 /** Returns the names of a topic's partitions, or its own name if it has none. */

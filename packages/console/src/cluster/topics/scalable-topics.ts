@@ -13,7 +13,7 @@ export interface Segment {
   readonly end: number;
   readonly parentIds: readonly number[];
   /** Published messages per second. */
-  readonly msgRateIn: number;
+  readonly msgRateIn: number | undefined;
 }
 
 export interface ScalableSubscription {
@@ -74,7 +74,7 @@ async function readTopic(admin: Cluster["admin"], topic: string, signal: AbortSi
       isActive: active,
       ...hashRange,
       parentIds,
-      msgRateIn: layout.segments[id]?.load?.msgRateIn ?? 0,
+      msgRateIn: layout.segments[id]?.load?.msgRateIn,
     })),
     subscriptions: Object.entries(subscriptions).map(([name, { type, msgBacklog, consumers }]) => ({
       name,

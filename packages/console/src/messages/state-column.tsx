@@ -1,0 +1,103 @@
+import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import type { ReactNode } from "react";
+import type { Progress } from "../cluster/subscriptions/progress.ts";
+import {
+  type TimedState,
+  useProgress,
+  useTimedState,
+  useWatched,
+  type Watched,
+} from "../cluster/subscriptions/use-message-state.ts";
+import { useTopic } from "../cluster/topics/use-topic.ts";
+import type { Column } from "../ui/data-table.tsx";
+import { TextField } from "../ui/fields.tsx";
+import { useSettled } from "../ui/use-settled.ts";
+import { useViewState } from "../views/view-state.tsx";
+
+/** Returns the subscriptions of a topic in alphabetical order, those of readers last. */
+export function useSubscriptions(topic: TopicRef): string[] {
+  const all = useTopic(topic).data?.stats.subscriptions ?? {};
+  const names = topic.isPersistent ? Object.keys(all).filter((name) => name !== RETURNED) : [];
+  const rankOf = (name: string): number => (all[name]?.durable === false ? 1 : 0);
+  return names.sort().sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Returns the dead-letter topic that the URL names, and its field. A short name is in the namespace of `topic`. */
+export function useNamedLetterTopic(topic: TopicRef): { named: TopicRef | undefined; field: ReactNode } {
+  const [typed, setTyped] = useViewState("letters");
+  const text = useSettled(typed, 400).trim();
+  return {
+    named: text === "" ? undefined : parseTopic(text.includes("/") ? text : `${topic.namespace}/${text}`),
+    field: <TextField label="Another dead-letter topic" value={typed} onChange={setTyped} />,
+  };
+}
+
+/** Returns the column with the state of each message, and the fields that choose its subscription. */
+export function useStateColumn(
+  topic: TopicRef,
+  messages: readonly SeenMessage[],
+): { column: Column<SeenMessage> | undefined; choice: ReactNode } {
+  const names = useSubscriptions(topic);
+  const [wanted, choose] = useViewState("subscription");
+  const subscription = wanted || (names[0] ?? "");
+  const isShown = topic.isPersistent && subscription !== "";
+  const { named, field } = useNamedLetterTopic(topic);
+  const partitions = [...new Set(messages.map((message) => message.topic))].sort();
+  const progress = useProgress({ topic, partitions, subscriptions: isShown ? [subscription] : [], named });
+  const watched = useWatched(topic, subscription, progress);
+  if (!isShown) return { column: undefined, choice: null };
+  const choice = (
+    <div className="row states">
+      <label className="row">
+        <span className="soft">State for</span>
+        <select aria-label="Subscription" value={subscription} onChange={({ target }) => choose(target.value)}>
+          {[...new Set([...names, subscription])].map((name) => (
+            <option key={name} value={name}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      <details>
+        <summary className="soft">“Acknowledged” includes expired, skipped and earlier messages</summary>
+        <p>
+          Pulsar does not record whether a consumer has processed a message, or whether it has expired, was skipped or
+          came before the start of the subscription. It also does not say which messages of an open batch are
+          acknowledged. Select a message to see why its state is unknown.
+        </p>
+        {progress.data !== undefined && <p>{searchedText(progress.data, named)}</p>}
+        {field}
+      </details>
+    </div>
+  );
+  return { column: { title: "State", cell: (message) => <StateCell watched={watched} message={message} /> }, choice };
+}
+
+function searchedText({ places }: Progress, named: TopicRef | undefined): string {
+  const names = places.map(({ topic }) => topic.localName).join(", ");
+  const isMissing = named !== undefined && !places.some(({ topic }) => topic.name === named.name);
+  return [
+    "A failed message is recognized while its letter is stored.",
+    names === "" ? "The console has found no retry or dead-letter topic." : `The console looks in ${names}.`,
+    ...(isMissing ? [`It has not found ${named.name}.`] : []),
+  ].join(" ");
+}
+
+const LABELS: Readonly<Record<TimedState["kind"], readonly [text: string, tone: string]>> = {
+  acknowledged: ["acknowledged", "ok"],
+  open: ["open", ""],
+  batch: ["batch open", ""],
+  delayed: ["delayed", "warn"],
+  "open-or-delayed": ["open or delayed", "soft"],
+  retrying: ["retrying", "warn"],
+  dead: ["dead letter", "bad"],
+  unknown: ["unknown", "soft"],
+};
+
+function StateCell({ watched, message }: { watched: Watched; message: SeenMessage }): ReactNode {
+  const state = useTimedState(watched, message);
+  const [text, tone] = state === undefined ? ["…", "faint"] : LABELS[state.kind];
+  return <span className={tone}>{text}</span>;
+}
