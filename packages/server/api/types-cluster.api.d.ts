@@ -149,6 +149,7 @@ interface Disk {
     remove(path: string): Promise<void>;
     list(path: string): Promise<string[]>;
     syncFolder(path: string): Promise<void>;
+    allocate?(lengthBytes: number): Uint8Array;
     usage(): Promise<{
         usedBytes: number;
         totalBytes: number;
