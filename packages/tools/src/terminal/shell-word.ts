@@ -3,7 +3,12 @@ export function shellWord(name: string, placeholder: string): string {
   return /^[\w/][\w.:/-]*$/.test(name) ? name : placeholder;
 }
 
+/** Returns the shortest name of a topic that commands and clients accept. */
+export function shownTopic(name: string): string {
+  return name.replace(/^persistent:\/\/(public\/default\/(?!.*\/))?/, "");
+}
+
 /** Returns the shortest name of a topic as `shellWord` does. */
 export function topicWord(name: string, placeholder = "TOPIC"): string {
-  return shellWord(name.replace(/^persistent:\/\/(public\/default\/(?!.*\/))?/, ""), placeholder);
+  return shellWord(shownTopic(name), placeholder);
 }

@@ -1,6 +1,7 @@
 import type { TopicName } from "@pulsewire/protocol";
 import { LETTER } from "@pulsewire/protocol/letters";
 import { withoutPartition } from "@pulsewire/protocol/topic-name";
+import { shownTopic } from "@pulsewire/tools/terminal/shell-word";
 import { shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
 import type { Rule } from "../../pitfalls/rules/rule.ts";
 import { isDeadLetter } from "../../pitfalls/seen/dead-letter.ts";
@@ -8,7 +9,7 @@ import type { MessageSampler } from "../../pitfalls/seen/message-sampler.ts";
 import { quoted } from "../../pitfalls/seen/names.ts";
 import { isLetter } from "../../pitfalls/seen/seen.ts";
 import type { LetterTopics } from "./letter-topics.ts";
-import { type PrintNotice, shownTopic } from "./notice.ts";
+import type { PrintNotice } from "./print-notice.ts";
 
 /** Number of a producer's entries without a dead letter after which its batches are no longer opened. */
 const OTHER_ENTRIES_MAX = 100;

@@ -4,6 +4,7 @@ import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import { loggerOf } from "../../log/levels.ts";
 import { deadLetterNotices } from "./dead-letter-notices.ts";
 import { LetterTopics } from "./letter-topics.ts";
+import type { PrintNotice } from "./print-notice.ts";
 import { RefusalNotices } from "./refusal-notices.ts";
 
 /** Number of notices of one series in quick succession that are printed in full. */
@@ -44,7 +45,7 @@ export class Notices {
     this.#limiter.flush();
   }
 
-  readonly #print = (series: string, lines: readonly string[]): void => {
+  readonly #print: PrintNotice = (series, lines) => {
     const text = lines.map(printable).join("\n  ");
     this.#limiter.write({ level: "warn", series, burst: BURST, variant: lines[0] ?? "", text });
   };

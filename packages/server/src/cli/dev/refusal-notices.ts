@@ -6,7 +6,7 @@ import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import type { Rule } from "../../pitfalls/rules/rule.ts";
 import { digestOf } from "../../pitfalls/seen/names.ts";
 import type { LetterTopics } from "./letter-topics.ts";
-import type { PrintNotice } from "./notice.ts";
+import type { PrintNotice } from "./print-notice.ts";
 import { refusalText } from "./refusal-text.ts";
 
 /** Time in ms in which a refused producer can offer another schema. Our client then offers the topic's own definition. */

@@ -1,3 +1,4 @@
+import { shownTopic } from "@pulsewire/tools/terminal/shell-word";
 import type { SchemaRefusal } from "../../broker/schemas/schema-admission.ts";
 import {
   consumerIncompatibilities,
@@ -8,7 +9,6 @@ import { type SchemaVersion, schemaInfoOf } from "../../broker/schemas/schema-in
 import type { SchemaSettings } from "../../broker/schemas/schema-validity.ts";
 import type { SchemaCompatibilityStrategy } from "../../broker/settings/policy-settings.ts";
 import type { SchemaOffer } from "../../broker/topic/client-observer.ts";
-import { shownTopic } from "./notice.ts";
 import { schemaChanges } from "./schema-changes.ts";
 
 const CHANGES_MAX = 10;
