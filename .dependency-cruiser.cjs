@@ -222,7 +222,8 @@ module.exports = {
       },
       // Peer dependencies are declared too, although they are installed only for the tests. The named libraries are bundled.
       to: {
-        pathNot: "node_modules/(@bufbuild/protobuf|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|commander)/",
+        pathNot:
+          "node_modules/(@bufbuild/protobuf|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|commander|cross-spawn)/",
         dependencyTypes: ["npm-no-pkg", "npm-unknown", "npm-dev"],
         dependencyTypesNot: ["npm-peer", "npm-optional"],
       },

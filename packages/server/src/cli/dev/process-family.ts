@@ -50,7 +50,7 @@ export class ProcessFamily {
         asked.add(pid);
         send(pid, "SIGTERM");
       }
-      await new Promise<void>((resolve) => this.#clock.setTimer(LOOK_MS, resolve));
+      await new Promise<void>((resolve) => this.#clock.setTimer(LOOK_MS, resolve, { keepAlive: true }));
     }
   }
 
