@@ -13,6 +13,7 @@ async function expectStates({ page }: ConsolePage, expected: Record<string, stri
     const [titles = [], ...rows] = (await table.locator("tr:not(.space)").allInnerTexts()).map((row) =>
       row.split("\t").map((cell) => cell.trim()),
     );
+    if (rows.length === 0) return page.getByRole("main").textContent();
     return Object.fromEntries(rows.map((cells) => [cells[titles.indexOf("Value")], cells[titles.indexOf("State")]]));
   };
   await expect.poll(shown, { timeout: 60_000 }).toEqual(expected);
@@ -34,7 +35,7 @@ export function testStates(open: () => Promise<Browsing>): void {
       subscription: "billing eu",
       type: "Shared",
       negativeAckRedeliveryDelayMs: 1,
-      deadLetterPolicy: { maxRedeliverCount: 1, keepLetters: true },
+      deadLetterPolicy: { maxRedeliverCount: 1, keepLetters: true, reason: true },
     });
     await using producer = await client.createProducer({ topic });
     await producer.send({ data: "later", deliverAfterMs: HOUR_MS });
@@ -143,7 +144,7 @@ export function testStates(open: () => Promise<Browsing>): void {
     await using _consumer = await client.subscribe({ topic, subscription: "s", type: "Shared" });
     await admin.topics.setPolicy(topic, "delayedDelivery", { active: false, tickTime: 1000 });
     await expect.poll(() => admin.topics.getPolicy(topic, "delayedDelivery"), { timeout: 60_000 }).toBeDefined();
-    await client.send(topic, { data: "later", deliverAfterMs: HOUR_MS });
+    await client.send(topic, "later", { deliverAfterMs: HOUR_MS });
     await view.open(`topic/messages?topic=${topic}`);
     await expectStates(view, { later: "open" });
   });

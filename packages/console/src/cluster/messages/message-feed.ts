@@ -1,7 +1,7 @@
 import type { MessageId, Reader, SchemaFormat } from "@pulsewire/client";
 import { type SeenMessage, seenMessage, type Written, withWriter } from "@pulsewire/workbench/messages/seen-message";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
-import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { type FeedStart, type Leg, openingOf } from "./feed-start.ts";
 
@@ -99,7 +99,7 @@ export class MessageFeed {
     const { topic, partition: only } = this.#options;
     await this.#repeat(async () => {
       const client = await this.#cluster.client();
-      const all = await client.getPartitionsForTopic(topic.name);
+      const all = partitionIndex(topic.name) >= 0 ? [topic.name] : await client.getPartitionsForTopic(topic.name);
       const partitions = only === undefined ? all : all.slice(only, only + 1);
       if (partitions.length > PARTITIONS_MAX)
         this.#note(`The list has the first ${PARTITIONS_MAX} partitions. Choose another one to read it.`);
