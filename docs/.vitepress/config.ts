@@ -39,6 +39,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
   {
     text: "Applications",
     items: pages("guides", [
+      ["Local development", "local-development"],
       ["A typed service", "services"],
       ["Schemas", "schemas"],
       ["Connecting", "connecting"],

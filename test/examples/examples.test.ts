@@ -25,7 +25,7 @@ it.for(sampleOf(names, SAMPLE))("examples/%s", async (name, { onTestFinished, si
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   cpSync(join(examples, name), folder, {
     recursive: true,
-    filter: (path) => !/[\\/](node_modules|dist|\.venv)$/.test(path),
+    filter: (path) => !/[\\/](node_modules|dist|\.venv|\.pulsewire)$/.test(path),
   });
   if (existsSync(join(folder, "package.json"))) await installWithTarballs(folder);
   const packages = { PULSEWIRE_CLIENT: tarballOf("client"), PULSEWIRE_SERVER: tarballOf("server") };

@@ -44,6 +44,12 @@ export async function must(command: string, args: readonly string[], options: Ru
 /** Variables that vitest and `npm run` have set for this process. They would change how other programs build and test. */
 const OWN_VARIABLES = /^(NODE_ENV|MODE|DEV|PROD|SSR|BASE_URL|TEST|VITEST.*|npm_config_(user_agent|local_prefix))$/;
 
+/** Returns the changes of the environment that remove these variables. */
+export function userEnvironment(): NodeJS.ProcessEnv {
+  const own = Object.keys(process.env).filter((name) => OWN_VARIABLES.test(name));
+  return Object.fromEntries(own.map((name) => [name, undefined]));
+}
+
 /** Runs a program as a user would, and returns all that it has printed. Rejects with that unless its exit code is 0. */
 export function outputOf(
   command: string,
@@ -52,8 +58,7 @@ export function outputOf(
   settings: NodeJS.ProcessEnv = {},
   signal?: AbortSignal,
 ): Promise<string> {
-  const own = Object.keys(process.env).filter((name) => OWN_VARIABLES.test(name));
-  const env = { ...Object.fromEntries(own.map((name) => [name, undefined])), ...settings };
+  const env = { ...userEnvironment(), ...settings };
   return new Promise((resolve, reject) => {
     const child = spawnBound(command, args, { cwd, env, errors: "pipe" });
     signal?.addEventListener("abort", () => child.kill("SIGKILL"));
