@@ -151,9 +151,13 @@ it.runIf(runsAll)("examples/shop survives edits of its worker and schema, a rest
   await project.prints(/Billing is running/);
   await order("pears", "paid 4 €");
 
-  // Everything restarts.
+  // Everything restarts. Ctrl-C lets the worker drain.
+  const slowDrain = 'client.close({ drain: true }).then(() => setTimeout(console.log, 1000, "Drained"))';
+  project.edit("src/worker.ts", "client.close({ drain: true })", slowDrain);
+  await project.prints(/Billing is running/);
   await page.goto("about:blank");
   await stop();
+  await project.prints(/Drained/);
   stop = await start();
   await showsLines();
 

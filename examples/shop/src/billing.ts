@@ -10,7 +10,7 @@ export async function startBilling(client: PulsarClient): Promise<void> {
     type: "Shared",
     // Wait 1, 2 and 4 seconds after the failures. After three attempts, an order becomes a dead letter.
     negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff({ minDelayMs: 1000 }),
-    deadLetterPolicy: { maxRedeliverCount: 2, deadLetterTopic: failedOrders },
+    deadLetterPolicy: { maxRedeliverCount: 2, deadLetterTopic: failedOrders, keepLetters: true },
   });
   void consumer.run(({ value }) => client.send(receipts, { orderId: value.id, text: charge(value) }));
 }
