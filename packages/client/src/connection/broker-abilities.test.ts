@@ -56,8 +56,9 @@ describe.each([
   it("are requested only if the topic is listed, because the request would create it", async () => {
     const { client, broker } = await startOn(connected);
     const topics = ["plain", "parts-partition-0", "typos"].map((name) => `persistent://public/default/${name}`);
-    broker.on(CommandType.GET_TOPICS_OF_NAMESPACE, ({ requestId }, connection) => {
-      connection.send({ type: CommandType.GET_TOPICS_OF_NAMESPACE_RESPONSE, body: { requestId, topics } });
+    broker.on(CommandType.GET_TOPICS_OF_NAMESPACE, ({ requestId, topicsPattern }, connection) => {
+      const matching = topics.filter((topic) => new RegExp(topicsPattern).test(topic.replace(/-partition-\d+$/, "")));
+      connection.send({ type: CommandType.GET_TOPICS_OF_NAMESPACE_RESPONSE, body: { requestId, topics: matching } });
       return true;
     });
     await expect(client.getPartitionsForTopic("typo")).rejects.toMatchObject({ code: "TopicNotFound" });

@@ -199,8 +199,8 @@ export class LookupService implements Lookup {
     const { namespace, localName } = name;
     if (!name.persistent || namespace === "pulsar/system" || localName.startsWith("__")) return;
     const mode = CommandGetTopicsOfNamespaceMode.PERSISTENT;
-    // Brokers ignore patterns of more than 50 characters.
-    const topicsPattern = `persistent://.*/${/^[-\w]{0,30}/.exec(localName)?.[0]}.*`;
+    // Brokers ignore patterns of more than 50 characters, and match a partition by the name of its topic.
+    const topicsPattern = `persistent://.*/${/^[-\w]{0,30}/.exec(withoutPartition(localName))?.[0]}.*`;
     const answer = await this.topicsOfNamespace({ namespace, mode, topicsPattern }).catch((error: unknown) => {
       if (toPulsarError(error).code !== "AuthorizationError") throw error;
     });
