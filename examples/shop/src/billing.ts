@@ -8,7 +8,7 @@ export async function startBilling(client: PulsarClient): Promise<void> {
     topic: orders,
     subscription: "billing",
     type: "Shared",
-    // Wait 1, 2 and 4 seconds after the failures. After three attempts, an order becomes a dead letter.
+    // Wait longer after each failure. After three attempts, an order becomes a dead letter.
     negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff({ minDelayMs: 1000 }),
     deadLetterPolicy: { maxRedeliverCount: 2, deadLetterTopic: failedOrders, keepLetters: true },
   });
