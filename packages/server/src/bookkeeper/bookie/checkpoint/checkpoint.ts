@@ -1,5 +1,6 @@
 import { crc32c } from "@pulsewire/protocol";
 import type { Disk } from "@pulsewire/runtime";
+import type { EntryRanges } from "../../wire/entry-ranges.ts";
 import type { EntryLogSnapshot } from "../entry-log/entry-log.ts";
 import { isOtherOwner, NO_OWNER } from "../file-owner.ts";
 import type { JournalMark } from "../journal/journal-file.ts";
@@ -38,7 +39,14 @@ export interface AwaitedFiles {
   readonly logs: readonly EntryLogSnapshot[];
   /** Whether nothing else is lost, so that the limbo ends when all of them are back. */
   readonly isAll: boolean;
+  /**
+   * The entries that some of the logs have lost, while a start salvages them. A start that continues the salvage cannot ask
+   * the index, which may have been rebuilt without them.
+   */
+  readonly lostEntries?: readonly (readonly [logId: number, entries: EntriesByLedger])[];
 }
+
+export type EntriesByLedger = readonly (readonly [ledgerId: number, ids: EntryRanges])[];
 
 /** A checkpoint as stored in its file. The property names are part of the file format. */
 interface StoredCheckpoint extends Pick<Checkpoint, "sequence" | "mark" | "logs" | "ledgers" | "awaited" | "owner"> {

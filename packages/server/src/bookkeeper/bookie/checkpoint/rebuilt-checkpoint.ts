@@ -96,7 +96,10 @@ export async function isOutdated(
 ): Promise<boolean> {
   const [firstJournal = 0] = await listJournalFiles(disk);
   const logIds = new Set(await listEntryLogs(disk));
-  const lacksFiles = firstJournal > mark.fileId || logs.some(({ logId }) => !logIds.has(logId));
+  // A salvage that is interrupted between the index and the checkpoint still lists the log that it has found missing.
+  const salvagedIds = known === sequence + 1 ? (awaited?.lostEntries?.map(([logId]) => logId) ?? []) : [];
+  const lacksLog = logs.some(({ logId }) => !logIds.has(logId) && !salvagedIds.includes(logId));
+  const lacksFiles = firstJournal > mark.fileId || lacksLog;
   if (!lacksFiles || known > sequence) return lacksFiles;
   if (awaited !== undefined) return false;
   // The index can be as old as the checkpoint, as in the copy of a running bookie. The logs then show the later one.

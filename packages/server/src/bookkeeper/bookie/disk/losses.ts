@@ -1,4 +1,4 @@
-import type { AwaitedFiles, Checkpoint } from "../checkpoint/checkpoint.ts";
+import type { AwaitedFiles, Checkpoint, EntriesByLedger } from "../checkpoint/checkpoint.ts";
 import type { EntryLogSnapshot } from "../entry-log/entry-log.ts";
 import type { JournalPart } from "../journal/journal-replay.ts";
 import type { LedgerTable } from "../ledgers/ledger-table.ts";
@@ -10,6 +10,8 @@ export class Losses {
   journals: readonly JournalPart[];
   logs: readonly EntryLogSnapshot[];
   #isAll: boolean;
+  /** The entries that a log has lost, by its id, if a complete index has listed them. */
+  readonly #lostEntries: Map<number, EntriesByLedger>;
   readonly #table: LedgerTable;
   readonly #nextJournal: number;
   readonly #onDamage: ((damage: Damage) => void) | undefined;
@@ -19,6 +21,7 @@ export class Losses {
     this.journals = awaited?.journals ?? [];
     this.logs = awaited?.logs ?? [];
     this.#isAll = awaited?.isAll ?? !table.hasLimbo;
+    this.#lostEntries = new Map(awaited?.lostEntries);
     this.#table = table;
     this.#nextJournal = nextJournal;
     this.#onDamage = onDamage;
@@ -27,7 +30,9 @@ export class Losses {
   /** Returns what a checkpoint stores. Without a limbo, no file is needed any more. */
   awaited(): AwaitedFiles | undefined {
     const { journals, logs } = this;
-    return this.#table.hasLimbo ? { journals, logs, isAll: this.#isAll } : undefined;
+    if (!this.#table.hasLimbo) return undefined;
+    const lost = this.#lostEntries.size > 0 && { lostEntries: [...this.#lostEntries] };
+    return { journals, logs, isAll: this.#isAll, ...lost };
   }
 
   ofJournal(damage: Damage, part: JournalPart): void {
@@ -38,10 +43,18 @@ export class Losses {
     this.#record(damage);
   }
 
-  /** @param ledgerIds The ledgers that have lost entries, or `undefined` if they are unknown. */
-  ofLog(damage: Damage, log: EntryLogSnapshot, ledgerIds: readonly number[] | undefined): void {
-    if (!this.logs.some(({ logId }) => logId === log.logId)) this.logs = [...this.logs, log];
-    this.#record(damage, ledgerIds);
+  /** @param entries The lost entries, or `undefined` if the index cannot tell. */
+  ofLog(damage: Damage, log: EntryLogSnapshot, entries: EntriesByLedger | undefined): void {
+    // After an earlier loss, the index can have been rebuilt without the entries of that log.
+    if (!this.logs.some(({ logId }) => logId === log.logId)) {
+      this.logs = [...this.logs, log];
+      if (entries !== undefined) this.#lostEntries.set(log.logId, entries);
+    }
+    const ledgerIds = (entries ?? log.ledgers)?.map(([id]) => id);
+    this.#record(
+      damage,
+      ledgerIds?.filter((id) => this.#table.get(id) !== undefined),
+    );
   }
 
   /** Records damage whose end a later start cannot recognize. */
@@ -56,6 +69,15 @@ export class Losses {
 
   logsReturned(logs: readonly EntryLogSnapshot[]): void {
     this.logs = this.logs.filter((log) => !logs.includes(log));
+  }
+
+  /** Stops waiting for the logs whose lost entries can all be read after a complete salvage. */
+  salvaged(isReplaced: (logId: number, lost: EntriesByLedger) => boolean): void {
+    this.logs = this.logs.filter(({ logId }) => {
+      const lost = this.#lostEntries.get(logId);
+      return lost === undefined || !isReplaced(logId, lost);
+    });
+    this.#lostEntries.clear();
   }
 
   endLimboIfAllReturned(): void {

@@ -39,19 +39,22 @@ describe.each(Object.entries(accidents))("a start whose entry log %s", (_, accid
     expect(await allOf(fixture)).toEqual(ALL);
   });
 
-  it("loses nothing if it fails at any of its writes", async () => {
+  // With small files, the cache is small too, and the salvage writes several checkpoints.
+  it.each([1e6, 100])("loses nothing if it fails at any of its writes (files of %d bytes)", async (fileBytesMax) => {
     for (let failsAt = 1, hasFailed = true; hasFailed; failsAt++) {
       const disk = new FailingDisk(createMemoryDisk());
       const fixture = await StorageFixture.open({ journalPreAllocSizeMB: 0 }, disk);
       for (const ledgerId of [1, 2, 3]) await add(fixture.storage, entriesOf(ledgerId, 0, 1));
       await fixture.storage.checkpoint();
       await accident(fixture);
+      fixture.space = { fileBytesMax, claim: async () => ({ [Symbol.dispose]: vi.fn() }), onChanged: () => undefined };
       disk.operations = 0;
       disk.failure = () => (disk.operations >= failsAt ? new Error("EIO") : undefined);
       hasFailed = (await fixture.crash().catch(() => undefined)) === undefined;
       disk.failure = () => undefined;
       await fixture.index?.open();
       await fixture.crash();
+      expect([...fixture.storage.limboIds()], `failure ${failsAt}`).toEqual([]);
       await fixture.dropJournal();
       expect(await allOf(fixture), `failure ${failsAt}`).toEqual(ALL);
     }

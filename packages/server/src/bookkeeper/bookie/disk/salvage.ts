@@ -9,6 +9,7 @@ import {
   without,
 } from "../../wire/entry-ranges.ts";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
+import type { EntriesByLedger } from "../checkpoint/checkpoint.ts";
 import { ENTRY_LOG_HEADER_BYTES, entryLogPath, listEntryLogs } from "../entry-log/entry-log.ts";
 import { JOURNAL_HEADER_BYTES, journalPath, listJournalFiles } from "../journal/journal-file.ts";
 import { entryOf, isEntry } from "../records/entry-record.ts";
@@ -75,11 +76,17 @@ export function hasRestored(logId: number, ledgers: ReadonlyMap<number, Salvaged
   );
 }
 
-/** Returns whether all entries that the index lists in a log can be read again. */
-export function isReplaced(logId: number, ledgers: ReadonlyMap<number, SalvagedEntries>): boolean {
-  return [...ledgers.values()].every(
-    ({ unreadableByLog, restored }) => without(unreadableByLog.get(logId) ?? [], restored).length === 0,
-  );
+/** Returns whether the entries that a log has lost, and all others that the index lists in it, can be read again. */
+export function isReplaced(
+  logId: number,
+  lost: EntriesByLedger,
+  ledgers: ReadonlyMap<number, SalvagedEntries>,
+): boolean {
+  const lostIds = new Map(lost);
+  return [...ledgers].every(([ledgerId, { intact, unreadableByLog, restored }]) => {
+    const needed = unionOf([...(lostIds.get(ledgerId) ?? []), ...(unreadableByLog.get(logId) ?? [])]);
+    return without(without(needed, intact), restored).length === 0;
+  });
 }
 
 async function* intactEntriesOf(disk: Disk, path: string, fromOffset: number): AsyncGenerator<LedgerEntry> {

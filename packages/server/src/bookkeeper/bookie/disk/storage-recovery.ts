@@ -1,7 +1,9 @@
 import type { Disk } from "@pulsewire/runtime";
+import { type EntryRange, unionOf } from "../../wire/entry-ranges.ts";
 import {
   CHECKPOINT_PATH,
   type Checkpoint,
+  type EntriesByLedger,
   FIRST_CHECKPOINT,
   OUTDATED_CHECKPOINT,
   readOwnCheckpoint,
@@ -77,7 +79,6 @@ export async function recoverStorage(given: RecoveryOptions, settings: BookieSet
     const { disk } = options;
     const losses = new Losses(table, checkpoint, await nextJournalFile(disk), onDamage);
     losses.logsReturned(await completeLogs(disk, losses.logs));
-    const awaitedIds = losses.logs.map(({ logId }) => logId);
     const lostLogs: Parameters<OnLost>[] = [];
     const isLiving = (ledgerId: number): boolean => table.get(ledgerId) !== undefined;
     const known = { owner: ownerTag(options.logOwner), awaited: losses.logs };
@@ -89,18 +90,13 @@ export async function recoverStorage(given: RecoveryOptions, settings: BookieSet
     const isIndexUsable = indexCheck.kind === "sound";
     const isIndexComplete = isIndexUsable && !indexCheck.incompleteIds.some(isLiving);
     for (const [damage, log] of lostLogs) {
-      const ids = isIndexComplete ? await ledgersAfter(index, log, damage.fromOffset) : log.ledgers?.map(([id]) => id);
-      losses.ofLog(damage, log, ids?.filter(isLiving));
+      losses.ofLog(damage, log, isIndexComplete ? await entriesAfter(index, log, damage.fromOffset) : undefined);
     }
-    // After an earlier loss, the index can have been rebuilt without the entries of that log.
-    const indexedLogIds = lostLogs
-      .map(([, { logId }]) => logId)
-      .filter((id) => isIndexComplete && !awaitedIds.includes(id));
     const readsAll = given.readsAll === true || !isIndexUsable || !(await latest.areIntact());
     // On a full disk, a checkpoint can end the limbo before the salvaged entries are stored. It still awaits the files.
     const isSuspect = (): boolean =>
       readsAll || damagedFiles.size > 0 || table.hasLimbo || checkpoint.awaited !== undefined;
-    const opened = { checkpoint, table, logs, index, losses, indexCheck, indexedLogIds, isSuspect, isEmpty };
+    const opened = { checkpoint, table, logs, index, losses, indexCheck, isSuspect, isEmpty };
     const recovered = await recover(options, settings, opened);
     for (const { logId } of logs.all()) {
       const path = entryLogPath(logId);
@@ -135,8 +131,6 @@ interface Opened {
   index: LocationIndex;
   losses: Losses;
   indexCheck: IndexCheck;
-  /** The missing and cut logs whose entries the index lists completely. */
-  indexedLogIds: readonly number[];
   /** Returns whether anything so far is a reason to read every entry. */
   isSuspect: () => boolean;
   /** Whether the disk was empty when the storage was opened. */
@@ -146,7 +140,7 @@ interface Opened {
 async function recover(
   options: RecoveryOptions,
   settings: BookieSettings,
-  { checkpoint, table, logs, index, losses, indexCheck, indexedLogIds, isSuspect, isEmpty }: Opened,
+  { checkpoint, table, logs, index, losses, indexCheck, isSuspect, isEmpty }: Opened,
 ): Promise<RecoveredStorage> {
   const { disk, clock, end, onHealthChange = () => undefined, onError = () => undefined } = options;
   const replayed = new ReplayedJournal(checkpoint.mark);
@@ -205,7 +199,7 @@ async function recover(
   };
   const entries =
     isSuspect() || incompleteIds.length > 0 ? await salvageEntries(salvage) : new Map<number, SalvagedEntries>();
-  losses.logsReturned(losses.logs.filter(({ logId }) => indexedLogIds.includes(logId) && isReplaced(logId, entries)));
+  losses.salvaged((logId, lost) => isReplaced(logId, lost, entries));
   losses.endLimboIfAllReturned();
   const isDurable = [...entries.values()].every(({ restored }) => restored.length === 0) || (await target.checkpoint());
   if (isDurable) await logs.deleteSurplus();
@@ -285,13 +279,20 @@ async function nextJournalFile(disk: Disk): Promise<number> {
   return ((await listJournalFiles(disk)).at(-1) ?? 0) + 1;
 }
 
-/** Returns the ledgers that have entries after an offset of a log. */
-async function ledgersAfter(index: LocationIndex, { logId }: EntryLogSnapshot, offset: number): Promise<number[]> {
-  const ids = new Set<number>();
+/** Returns the entries of the runs that end after an offset of a log. */
+async function entriesAfter(
+  index: LocationIndex,
+  { logId }: EntryLogSnapshot,
+  offset: number,
+): Promise<EntriesByLedger> {
+  const ledgers = new Map<number, EntryRange[]>();
   for await (const run of decodedRuns(index.records())) {
-    if (run.logId === logId && run.offset + run.lengthBytes > offset) ids.add(run.ledgerId);
+    if (run.logId !== logId || run.offset + run.lengthBytes <= offset) continue;
+    const ranges = ledgers.get(run.ledgerId) ?? [];
+    ranges.push([run.firstEntryId, run.firstEntryId + run.count - 1]);
+    ledgers.set(run.ledgerId, ranges);
   }
-  return [...ids];
+  return Array.from(ledgers, ([ledgerId, ranges]) => [ledgerId, unionOf(ranges)]);
 }
 
 /** The journal during its replay. Its current end is the position after the last replayed record. */
