@@ -1,6 +1,7 @@
 import { constants, writev } from "node:fs";
-import { type FileHandle, open, statfs } from "node:fs/promises";
+import { type FileHandle, statfs } from "node:fs/promises";
 import { BLOCK_BYTES } from "../disk.ts";
+import { type OpenFile, reopen } from "./reopen.ts";
 
 const PAGE_BYTES = 64 * 1024;
 /**
@@ -39,8 +40,8 @@ export class DirectWriter {
   }
 
   /** Returns `undefined` if the platform or the file system is not suitable. Never rejects. */
-  static async open(path: string): Promise<DirectWriter | undefined> {
-    const handle = await openDirectly(path, constants.O_DSYNC);
+  static async open(file: OpenFile): Promise<DirectWriter | undefined> {
+    const handle = await openDirectly(file, constants.O_DSYNC);
     if (handle === undefined) return undefined;
     const memory = alignedMemory(BUFFER_BYTES + PAGE_BYTES);
     if (memory !== undefined) return new DirectWriter(handle, memory);
@@ -105,11 +106,11 @@ export class DirectWriter {
 }
 
 /** Opens a file for direct writes. Returns `undefined` if the platform or the file system is not suitable. Never rejects. */
-export async function openDirectly(path: string, flags = 0): Promise<FileHandle | undefined> {
+export async function openDirectly(file: OpenFile, flags = 0): Promise<FileHandle | undefined> {
   const { O_WRONLY, O_DIRECT } = constants;
   try {
-    if (O_DIRECT === undefined || !FILE_SYSTEMS.has((await statfs(path)).type)) return undefined;
-    return await open(path, O_WRONLY | O_DIRECT | flags);
+    if (O_DIRECT === undefined || !FILE_SYSTEMS.has((await statfs(file.path)).type)) return undefined;
+    return await reopen(file, O_WRONLY | O_DIRECT | flags);
   } catch {
     // The caller writes in the ordinary way, which reports any problem with the file itself.
     return undefined;

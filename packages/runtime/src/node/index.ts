@@ -31,6 +31,7 @@ export {
   createFile,
   createFolder,
   hasSpecialFile,
+  inodeOfFolder,
   isFolder,
   isInside,
   isSameFile,

@@ -94,13 +94,24 @@ describe("a large append from the disk's own buffer", () => {
 
   it.each([0, 8192])("stores the rest in the ordinary way if the direct write takes %i bytes", async (length) => {
     const { write } = UncachedAppends.prototype;
-    const spy = vi.spyOn(UncachedAppends.prototype, "write").mockImplementation(function (path, bytes, offset) {
-      return write.call(this, path, bytes.subarray(0, length), offset);
+    const spy = vi.spyOn(UncachedAppends.prototype, "write").mockImplementation(function (file, bytes, offset) {
+      return write.call(this, file, bytes.subarray(0, length), offset);
     });
     onTestFinished(() => spy.mockRestore());
     await appendAfter(root, 16, 2 * MB);
     expect(spy).toHaveBeenCalledTimes(process.platform === "linux" ? 1 : 0);
   });
+});
+
+it.skipIf(process.platform === "win32")("does not write to a file that has taken the path of an open one", async () => {
+  const disk = createNodeDisk(root);
+  const file = await disk.open("file");
+  onTestFinished(() => file.close());
+  rmSync(join(root, "file"));
+  writeFileSync(join(root, "file"), "other");
+  await file.append(disk.allocate(2 ** 21));
+  await Promise.allSettled([file.appendDurably(Buffer.from("own"))]);
+  expect(readFileSync(join(root, "file"), "utf8")).toBe("other");
 });
 
 describe("a durable write", () => {

@@ -7,6 +7,7 @@ import { whileBusy } from "./busy-files.ts";
 import { DirectWriter, zeros } from "./direct-writer.ts";
 import { createFolder } from "./node-files.ts";
 import { readRange } from "./read-range.ts";
+import { type OpenFile, reopen } from "./reopen.ts";
 import { UncachedAppends } from "./uncached-appends.ts";
 
 /**
@@ -51,6 +52,10 @@ class NodeFile implements DiskFile {
     return this.#sizeBytes;
   }
 
+  get #file(): OpenFile {
+    return { path: this.#path, handle: this.#handle };
+  }
+
   append(bytes: Uint8Array, roomBytes = 0): Promise<void> {
     const uncached = this.#uncached;
     if (uncached?.accepts(bytes, this.#sizeBytes)) {
@@ -65,7 +70,7 @@ class NodeFile implements DiskFile {
       return this.sync();
     }
     return this.#whileOpen(async () => {
-      this.#directOpened ??= DirectWriter.open(this.#path).then((direct) => {
+      this.#directOpened ??= DirectWriter.open(this.#file).then((direct) => {
         this.#direct = direct;
       });
       await this.#directOpened;
@@ -73,7 +78,7 @@ class NodeFile implements DiskFile {
         this.#sizeBytes += bytes.length;
         return;
       }
-      this.#durable ??= open(this.#path, constants.O_WRONLY | DURABLE);
+      this.#durable ??= reopen(this.#file, constants.O_WRONLY | DURABLE);
       await this.#writeTo((await this.#durable).fd, bytes, roomBytes);
     });
   }
@@ -117,7 +122,7 @@ class NodeFile implements DiskFile {
     const headBytes = (BLOCK_BYTES - (this.#sizeBytes % BLOCK_BYTES)) % BLOCK_BYTES;
     await this.#writeTo(this.#handle.fd, bytes.subarray(0, headBytes), 0);
     const written = await uncached
-      .write(this.#path, bytes.subarray(headBytes), this.#sizeBytes)
+      .write(this.#file, bytes.subarray(headBytes), this.#sizeBytes)
       .catch((error: Error) => Promise.reject(this.#withPath(error)));
     this.#sizeBytes += written;
     await this.#writeTo(this.#handle.fd, bytes.subarray(headBytes + written), roomBytes);

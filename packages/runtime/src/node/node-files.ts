@@ -53,6 +53,12 @@ export async function isFolder(path: string): Promise<boolean> {
   return (await stat(path).catch(() => undefined))?.isDirectory() === true;
 }
 
+/** Returns the number of a folder within its file system, or `undefined` if the path leads to no folder. */
+export async function inodeOfFolder(path: string): Promise<bigint | undefined> {
+  const found = await stat(path, { bigint: true }).catch(() => undefined);
+  return found?.isDirectory() ? found.ino : undefined;
+}
+
 /** Returns whether two existing paths lead to one file or folder, also through links and mounts. */
 export async function isSameFile(a: string, b: string): Promise<boolean> {
   const [first, second] = await Promise.all([stat(a, { bigint: true }), stat(b, { bigint: true })]);

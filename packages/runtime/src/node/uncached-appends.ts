@@ -1,5 +1,6 @@
 import { BLOCK_BYTES } from "../disk.ts";
 import { alignedMemory, isDeclined, openDirectly } from "./direct-writer.ts";
+import type { OpenFile } from "./reopen.ts";
 
 /** A smaller write is cheaper in the page cache, and consumers can then read it from there. */
 const UNCACHED_BYTES_MIN = 1024 * 1024;
@@ -32,9 +33,9 @@ export class UncachedAppends {
    * or has no direct writes. The caller writes the rest in the ordinary way, which reports the reason.
    * @param offset The start of a block.
    */
-  async write(path: string, bytes: Uint8Array, offset: number): Promise<number> {
+  async write(file: OpenFile, bytes: Uint8Array, offset: number): Promise<number> {
     // Each write has its own handle, because a bookie keeps thousands of files open that it no longer writes.
-    const handle = await openDirectly(path);
+    const handle = await openDirectly(file);
     if (handle === undefined) return 0;
     try {
       return (await handle.write(bytes, 0, bytes.length - (bytes.length % BLOCK_BYTES), offset)).bytesWritten;

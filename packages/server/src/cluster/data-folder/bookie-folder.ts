@@ -15,7 +15,7 @@ import { damageError, StorageError } from "../../bookkeeper/bookie/storage-error
 import type { BookieSettings } from "../../bookkeeper/bookie/storage-settings.ts";
 import { deleteFiles, INDEX_FOLDER, indexBytesOf, openIndex } from "./bookie-index.ts";
 import type { DiskReserve } from "./disk-reserve.ts";
-import { whileFolderExists } from "./existing-folder.ts";
+import { guardedDisk, guardOf } from "./existing-folder.ts";
 import { storageErrorOf, withPath } from "./path-errors.ts";
 import { isInJournal, splitDisk } from "./split-disk.ts";
 import { healthReporter } from "./store-health.ts";
@@ -75,7 +75,7 @@ const FILE_BYTES_MIN = 64 * 1024;
 /** Opens or creates the folder of a bookie. Rejects with a `StorageError` if the folder cannot be used. */
 export async function openBookieFolder(options: BookieFolderOptions): Promise<BookieFolder> {
   const { path, journal } = options;
-  const diskAt = (root: string): Disk => whileFolderExists(root, createGraduallyFreedDisk(root));
+  const diskAt = (root: string): Disk => guardedDisk(guardOf(root), createGraduallyFreedDisk(root));
   const ledgers = diskAt(path);
   const disk = journal === undefined ? ledgers : splitDisk({ ledgers, journal: diskAt(journal.path) });
   await options.create();

@@ -16,7 +16,7 @@ import { readPlaces, type StoredPlaces, writeMembers } from "./bookie-places.ts"
 import { type ClusterIdentity, ownersOf, readIdentity, writeIdentity } from "./cluster-identity.ts";
 import { FORMAT_FILE, openDataFormat } from "./data-format.ts";
 import { DiskReserve } from "./disk-reserve.ts";
-import { requireFolder, whileFolderExists } from "./existing-folder.ts";
+import { type FolderGuard, guardedDisk, guardOf } from "./existing-folder.ts";
 import { type FolderLock, lockFolder } from "./folder-lock.ts";
 import {
   checkJournalsUnused,
@@ -46,6 +46,7 @@ export interface DataFolderOptions extends JournalChoice {
 
 interface OpenedFolder {
   disk: Disk;
+  guard: FolderGuard;
   lock: FolderLock;
   places: readonly number[];
   stored: StoredPlaces;
@@ -82,6 +83,7 @@ export class DataFolder {
   readonly #journals: JournalDirectory | undefined;
   readonly #options: DataFolderOptions;
   readonly #disk: Disk;
+  readonly #guard: FolderGuard;
   readonly #lock: FolderLock;
   readonly #identity: ClusterIdentity;
   readonly #end: MetadataEnd;
@@ -96,6 +98,7 @@ export class DataFolder {
     const { places, stored, journals, metadata, identity, end, reserve } = opened;
     this.#options = options;
     this.#disk = opened.disk;
+    this.#guard = opened.guard;
     this.#lock = opened.lock;
     this.places = places;
     this.nextPlace = stored.next;
@@ -150,7 +153,8 @@ export class DataFolder {
     await withPath(path, () => checkMetadata(options, end, places)).catch(rejectMetadata);
     await options.beforeChange?.();
     // A clean-up can keep the directory itself, for example for a `.gitkeep` in it.
-    const running = whileFolderExists(`${path}/${METADATA_FOLDER}`, disk);
+    const guard = guardOf(`${path}/${METADATA_FOLDER}`);
+    const running = guardedDisk(guard, disk);
     const reserve = await withPath(path, () => DiskReserve.open({ disk: running, clock, settings }));
     const reportHealth = healthReporter(`${path}/${METADATA_FOLDER}`, options);
     const level = await openLevel<string>(`${path}/${METADATA_FOLDER}`, "utf8").catch(rejectMetadata);
@@ -183,6 +187,7 @@ export class DataFolder {
       reserve.start();
       return new DataFolder(options, {
         disk: running,
+        guard,
         lock,
         places,
         stored,
@@ -231,12 +236,12 @@ export class DataFolder {
   async #createFolders(place: number): Promise<void> {
     const { path } = this.#options;
     const journals = this.#journals;
-    await requireFolder(`${path}/${METADATA_FOLDER}`);
+    await this.#guard();
     const folder = `${path}/bookies/${place}`;
     const names = await withPath(folder, () => createReadOnlyDisk(folder).list(""));
     if (names.length === 0) await withPath(folder, () => createFolder(folder));
     if (journals === undefined) return;
-    await requireFolder(journals.path);
+    await journals.guard();
     await withPath(journals.path, () => createJournalFolder(journals.path, place));
   }
 
@@ -255,6 +260,7 @@ export class DataFolder {
   async discardPlace(place: number, cause: unknown): Promise<void> {
     const isForeign = cause instanceof StorageError && cause.code === "Foreign";
     try {
+      await this.#guard();
       for (const root of isForeign ? [] : [this.#journals, this.#options])
         if (root) await removeAll(`${root.path}/bookies/${place}`);
     } finally {

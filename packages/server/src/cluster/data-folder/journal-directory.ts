@@ -7,7 +7,7 @@ import { isContent } from "../../folder-content.ts";
 import { deleteFiles } from "./bookie-index.ts";
 import { writeJournalRecord } from "./data-format.ts";
 import { DiskReserve } from "./disk-reserve.ts";
-import { whileFolderExists } from "./existing-folder.ts";
+import { type FolderGuard, guardedDisk, guardOf } from "./existing-folder.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { type JournalChoice, type JournalLocation, OWNER, requireJournals } from "./journal-location.ts";
 import { openLevel } from "./level-database.ts";
@@ -26,6 +26,7 @@ export interface JournalDirectoryOptions extends JournalChoice {
 /** A locked folder with the journals of all bookies, in `bookies/<n>/journal` as in a data directory. */
 export interface JournalDirectory {
   readonly path: string;
+  readonly guard: FolderGuard;
   readonly reserve: DiskReserve;
   close(): Promise<void>;
 }
@@ -49,7 +50,9 @@ export async function openJournalDirectory(
   return withPath(path, async () => {
     const data = createNodeDisk(options.path);
     const disk = createNodeDisk(path);
-    const reserve = await DiskReserve.open({ ...options, disk: whileFolderExists(path, disk) });
+    const guard = guardOf(path);
+    await guard();
+    const reserve = await DiskReserve.open({ ...options, disk: guardedDisk(guard, disk) });
     const unlock = await lock(path);
     try {
       // Change the id at each start. A copy of either directory then no longer matches the other one.
@@ -65,7 +68,7 @@ export async function openJournalDirectory(
     // Delete the originals of a move. A bookie reports an unreadable folder when it starts.
     await Promise.allSettled(places.map((place) => deleteFiles(data, journalOf(place))));
     reserve.start();
-    return { path, reserve, close: () => reserve.close().finally(unlock) };
+    return { path, guard, reserve, close: () => reserve.close().finally(unlock) };
   });
 }
 

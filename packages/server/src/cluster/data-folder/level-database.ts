@@ -1,7 +1,7 @@
 import { createReadOnlyDisk, type TemporaryFolder } from "@pulsewire/runtime/node";
 import type { AbstractLevel } from "abstract-level";
 import type { ClassicLevel } from "classic-level";
-import { requireFolder } from "./existing-folder.ts";
+import { guardOf } from "./existing-folder.ts";
 import { withPath } from "./path-errors.ts";
 
 type LevelOf<K> = AbstractLevel<string | Uint8Array, K, Uint8Array>;
@@ -23,7 +23,9 @@ export async function openLevel<K>(location: string, keyEncoding: "utf8" | "view
   const level: ClassicLevel<K, Uint8Array> = new Level(location, { keyEncoding, valueEncoding: "view" });
   await withPath(location, () => level.open());
   // A database is opened again after a failed write. That must not create a deleted one again.
+  const guard = guardOf(location);
+  await guard();
   const open = level.open.bind(level);
-  level.open = (): Promise<void> => requireFolder(location).then(() => open());
+  level.open = (): Promise<void> => guard().then(() => open());
   return level as unknown as LevelOf<K>;
 }

@@ -3,7 +3,7 @@ import type { Clock, Disk, Random } from "@pulsewire/runtime";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { RestoredMetadata } from "../../metadata/disk-metadata-store.ts";
 import { EndMark, type Place } from "./end-mark.ts";
-import { whileFolderExists } from "./existing-folder.ts";
+import { guardedDisk, guardOf } from "./existing-folder.ts";
 
 const FILE = "metadata.end";
 /** The key of the cluster's id, as in BookKeeper. */
@@ -121,7 +121,7 @@ export class MetadataEnd {
   async #keep(file: string, folder = "metadata"): Promise<void> {
     const { disk, path, clock } = this.#options;
     await this.#marks.get(file)?.close();
-    const mark = new EndMark({ disk: whileFolderExists(`${path}/${folder}`, disk), path: file, clock });
+    const mark = new EndMark({ disk: guardedDisk(guardOf(`${path}/${folder}`), disk), path: file, clock });
     await mark.begin([this.#revision, this.#instance]);
     this.#marks.set(file, mark);
   }

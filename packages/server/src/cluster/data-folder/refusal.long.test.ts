@@ -1,6 +1,16 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { platform, tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
+import { crc32c } from "@pulsewire/protocol";
 import { isWindows } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { startRunningCluster } from "../running-cluster.ts";
@@ -77,6 +87,27 @@ describe("a deleted data directory", () => {
     await cluster.close();
     expect(readdirSync(root, { recursive: true })).toEqual(left);
     await (await start()).close();
+  });
+
+  it.each(["deleted", "moved"])("that is %s does not lose its replacement to its running server", async (how) => {
+    const old = await start({ diskReserveMb: 0 });
+    if (how === "deleted") rmSync(dataDir, { recursive: true, maxRetries: 5 });
+    else renameSync(dataDir, join(root, "moved"));
+    const other = join(root, "other");
+    await (await startRunningCluster({ dataDir: other, bookies: 1, settings: { diskReserveMb: 0 } })).close();
+    rmSync(dataDir, { recursive: true, force: true });
+    renameSync(other, dataDir);
+    const files = () =>
+      readdirSync(dataDir, { recursive: true }).map((name) => {
+        const path = join(dataDir, name);
+        return [name, statSync(path).isFile() && crc32c(readFileSync(path))];
+      });
+    const before = files();
+    await Promise.allSettled([old.bookies[0]?.folder?.storage.fence(99)]);
+    await old.bookies[0]?.folder?.storage.cleanUp();
+    await expect(old.addBookie()).rejects.toThrow("has been deleted");
+    await old.close();
+    expect(files()).toEqual(before);
   });
 
   it("is not created again by a database that is opened after a failure", async () => {
