@@ -24,6 +24,7 @@ const seed = (body, type) => post(`${urls.controlUrl}/seed`, body, type);
 const seedOf = (value) => `{"topic":"t","messages":[{"value":${value}}]}`;
 const objects = (count) => `[${"{},".repeat(count)}{}]`;
 const messages = (count) => `- topic: t\n  messages:\n${"  - { key: k, value: { a: 1 } }\n".repeat(count)}`;
+const aliased = (text, value, count) => text.replace("%", `&a ${value}`) + text.replace("%", "*a").repeat(count);
 
 describe("a server with a small heap", { timeout: 120_000 }, () => {
   it.each([
@@ -37,9 +38,30 @@ describe("a server with a small heap", { timeout: 120_000 }, () => {
       "yaml",
       () => `[${seedOf(`[&a "${"x".repeat(100_000)}", &b [${"*a,".repeat(50)}], [${"*b,".repeat(45)}]]`)}]`,
     ],
+    [
+      "aliases of policies",
+      "yaml",
+      () => aliased("- {namespace: a/b, policies: %}\n", `{x: ${objects(20_000)}}`, 1000),
+    ],
+    [
+      "aliases of a text in policies",
+      "yaml",
+      () => aliased("- {namespace: a/b, policies: {n: 1.0, x: %}}\n", `€${"x".repeat(50_000)}`, 4000),
+    ],
+    ["aliases of objects", "yaml", () => aliased("- {topic: t, messages: [{value: %}]}\n", objects(2000), 20_000)],
+    ["aliases in place of a name", "yaml", () => `- topic: [${aliased("%,", `€${"x".repeat(50_000)}`, 4000)}]`],
   ])("rejects a seed with %s, and then takes one that fits", async (_, type, bodyOf) => {
     expect(await seed(bodyOf(), type)).toEqual([400, expect.stringContaining("Unreadable: the body does not fit")]);
     expect(await seed(seedOf(`"${"x".repeat(4_000_000)}"`), "jsonl")).toEqual([204, ""]);
+  });
+
+  it.each([
+    ["topics", () => Array.from({ length: 40_000 }, (_, i) => `{"topic":"t${i}","subscriptions":["s"]}\n`).join("")],
+    ["partitions", () => '{"topic":"p","partitions":9000}'],
+  ])("rejects a seed with too many %s before it applies a record", async (_, bodyOf) => {
+    const reason = expect.stringMatching(/Unreadable: the topics of the seed do not fit .* Nothing has been applied/);
+    expect(await seed(`{"tenant":"first"}\n${bodyOf()}`, "jsonl")).toEqual([400, reason]);
+    expect((await fetch(`${urls.adminUrl}/admin/v2/tenants/first`)).status).toBe(404);
   });
 
   it("names the size of a message in base64 that is too large", async () => {

@@ -311,13 +311,14 @@ export class RunningCluster implements Cluster {
   /** Applies several sources as one seed, so that a later one can add to the topics of an earlier one. */
   async seedAll(sources: readonly (string | readonly SeedRecord[])[], options: SeedOptions): Promise<void> {
     if (sources.length === 0) return;
-    const { Seeder } = await import("./seed/index.ts");
+    const { loadHeapMeter, Seeder } = await import("./seed/index.ts");
+    const heapLeftBytes = await loadHeapMeter();
     const seeds: ParsedSeed[] = [];
     for (const source of sources) {
       if (typeof source !== "string") seeds.push({ records: source });
       else seeds.push(await (await import("./seed/read-seed.ts")).readSeedFile(source));
     }
-    const add = (): Promise<void> => new Seeder(this.admin, options).add(seeds);
+    const add = (): Promise<void> => new Seeder(this.admin, options, heapLeftBytes).add(seeds);
     if (options.skipExisting !== true) return add();
     // Take turns, because the topics of a running seed look like those of an interrupted one.
     await this.#seeds.run(add);

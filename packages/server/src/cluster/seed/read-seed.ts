@@ -4,6 +4,7 @@ import { parsedBytesOf } from "@pulsewire/workbench/messages/parsed-size";
 import { FAILSAFE_SCHEMA, type LoadOptions, load, Type, types, YAMLException } from "js-yaml";
 import { ExportedLines, isExportedLine } from "./exported-lines.ts";
 import { SeedError } from "./seed-error.ts";
+import { type HeapMeter, loadHeapMeter, UNCHECKED_BYTES, UNLIMITED_HEAP } from "./seed-heap.ts";
 import { hasWrittenNumber, isNumberText, readNumber, WrittenNumber } from "./written-number.ts";
 
 /** Maximum size of a seed in MB, also after its aliases are expanded. */
@@ -31,7 +32,7 @@ type CheckHeap = (bytes: number) => void;
 /** The largest number of lines or nodes between two checks of the heap. */
 const CHECK_INTERVAL = 4096;
 
-/** Size from which a file, a line or a value is compared with the free heap. */
+/** Size from which a value is compared with the free heap. */
 const LARGE_BYTES = 2 ** 20;
 
 /** What the parser of YAML keeps for each line and each escape of a text, until the text is complete. */
@@ -39,6 +40,9 @@ const PIECE_BYTES = 64;
 
 /** The heap that encoding a value takes for each of its characters. */
 const ENCODED_BYTES = 8;
+
+/** The heap that a value takes when it is written out, apart from its characters. */
+const NODE_BYTES = 64;
 
 /** The records of a seed before they are checked. */
 export interface ParsedSeed {
@@ -75,9 +79,7 @@ export async function readSeedFile(path: string): Promise<ParsedSeed> {
 
 /** Parses the body of a request. Rejects with a `SeedError`. */
 export async function readSeedBody(bytes: Uint8Array, format: SeedFormat): Promise<ParsedSeed> {
-  // A browser has no such module, and cannot measure its heap.
-  const node = await import("@pulsewire/runtime/node").catch(() => undefined);
-  return parseSeed(bytes, format, "the body", node?.heapLeftBytes);
+  return parseSeed(bytes, format, "the body", await loadHeapMeter());
 }
 
 /**
@@ -89,10 +91,12 @@ export function parseSeed(
   bytes: Uint8Array,
   format: SeedFormat,
   source: string,
-  heapLeftBytes: (neededBytes: number) => number = () => Number.POSITIVE_INFINITY,
+  heapLeftBytes: HeapMeter = UNLIMITED_HEAP,
 ): ParsedSeed {
+  let askedBytes = 0;
   const checkHeap: CheckHeap = (needed) => {
-    if (Math.max(bytes.length, needed / ENCODED_BYTES) < LARGE_BYTES || heapLeftBytes(needed) > needed) return;
+    askedBytes += needed;
+    if (askedBytes < UNCHECKED_BYTES || heapLeftBytes(needed) > needed) return;
     throw new SeedError(
       "Unreadable",
       `${source} does not fit into the heap; split it, or raise Node's --max-old-space-size`,
@@ -104,7 +108,7 @@ export function parseSeed(
     throw new SeedError("Invalid", `${source}, line ${line} is neither UTF-8 nor UTF-16; save the file as UTF-8`);
   });
   const seed = format === "jsonl" ? parseLines(text, source, checkHeap) : parseList(text, format, source, checkHeap);
-  for (const record of seed.records) usePlainNumbers(record);
+  for (const record of seed.records) usePlainNumbers(record, checkHeap);
   return seed;
 }
 
@@ -165,7 +169,8 @@ function parseList(text: string, format: SeedFormat, source: string, checkHeap: 
     const { line, result, tag } = state;
     if (event === "open") return void started.push(line + 1);
     const start = started.pop() as number;
-    if (++nodes % CHECK_INTERVAL === 0) checkHeap(0);
+    // A merge key copies a mapping of any size.
+    if (++nodes % CHECK_INTERVAL === 0 || result === "<<") checkHeap(0);
     // A list that has grown item by item has room for 17 of them.
     if (state.kind === "sequence") state.result = (result as unknown[]).slice();
     // YAML would read a comment as a part of the next key or the previous value.
@@ -182,10 +187,10 @@ function parseList(text: string, format: SeedFormat, source: string, checkHeap: 
     const line = lines.get(message) ?? lines.get(records[index]);
     return line === undefined ? source : `${source}, line ${line}`;
   };
-  let size = 0;
+  const expansion = new Expansion(nodes, checkHeap);
   for (const [index, record] of records.entries()) {
     try {
-      size = expandedSize(record, size, 0, checkHeap);
+      expansion.add(record);
     } catch (cause) {
       if (cause instanceof SeedError) throw cause;
       throw new SeedError("Invalid", `${placeOf(index)}: ${(cause as Error).message}`, { cause });
@@ -214,30 +219,53 @@ function lineCount(text: string): number {
   return count;
 }
 
-/**
- * Adds about the size that a value has without aliases to `before`. Throws a `TypeError` if the sum exceeds the limit,
- * or if JSON cannot express the value.
- */
-function expandedSize(value: unknown, before: number, depth: number, checkHeap: CheckHeap): number {
-  if (depth > DEPTH_MAX) throw new TypeError("an alias refers to itself, or is nested too deeply");
-  let size = before + (typeof value === "string" ? value.length + 1 : 2);
-  if (size > SIZE_MAX) throw new TypeError(`with its aliases, the seed is larger than ${SIZE_MAX_MB} MB`);
-  if (Array.isArray(value)) for (const item of value) size = expandedSize(item, size, depth + 1, checkHeap);
-  if (!isMapping(value)) return size;
-  for (const name in value) {
-    // The parser converts a key that is a mapping to this text. Templates such as `{{ name }}` contain one.
-    if (name === "[object Object]") throw new TypeError("a key must be a text; put {{ and }} in quotes");
-    size = expandedSize(value[name], size + name.length, depth + 1, checkHeap);
+/** Measures a seed as if its aliases were written out. */
+class Expansion {
+  readonly #checkHeap: CheckHeap;
+  /** About the number of characters so far. */
+  #size = 0;
+  /** The number of values so far, less the nodes that the file has. Only aliases make it positive. */
+  #repeated: number;
+
+  constructor(nodes: number, checkHeap: CheckHeap) {
+    this.#repeated = -nodes;
+    this.#checkHeap = checkHeap;
   }
-  // A message, a schema and the policies are each encoded at once.
-  if (depth > 0 && size - before >= LARGE_BYTES) checkHeap(ENCODED_BYTES * (size - before));
-  return size;
+
+  /** Throws a `TypeError` if the seed exceeds the limit with this record, or if JSON cannot express a value. */
+  add(record: unknown): void {
+    this.#add(record, 0, isMapping(record) ? [record, Array.isArray(record.messages) && record.messages] : []);
+  }
+
+  /** @param containers The record and its list of messages. Any other value can be encoded at once. */
+  #add(value: unknown, depth: number, containers: readonly unknown[]): void {
+    if (depth > DEPTH_MAX) throw new TypeError("an alias refers to itself, or is nested too deeply");
+    const before = this.#size;
+    this.#size += typeof value === "string" ? value.length + 1 : 2;
+    if (this.#size > SIZE_MAX) throw new TypeError(`with its aliases, the seed is larger than ${SIZE_MAX_MB} MB`);
+    if (++this.#repeated > 0 && this.#repeated % CHECK_INTERVAL === 0) this.#checkHeap(NODE_BYTES * this.#repeated);
+    if (Array.isArray(value)) for (const item of value) this.#add(item, depth + 1, containers);
+    else if (isMapping(value)) {
+      for (const name in value) {
+        // The parser converts a key that is a mapping to this text. Templates such as `{{ name }}` contain one.
+        if (name === "[object Object]") throw new TypeError("a key must be a text; put {{ and }} in quotes");
+        this.#size += name.length;
+        this.#add(value[name], depth + 1, containers);
+      }
+    } else return;
+    const size = this.#size - before;
+    if (size >= LARGE_BYTES && !containers.includes(value)) this.#checkHeap(ENCODED_BYTES * size);
+  }
 }
 
 /** Converts the numbers of a record that describe it. Only values and the definitions of schemas keep their spelling. */
-function usePlainNumbers(record: unknown): void {
+function usePlainNumbers(record: unknown, checkHeap: CheckHeap): void {
   if (!isMapping(record)) return;
-  if (isMapping(record.policies)) record.policies = JSON.parse(JSON.stringify(record.policies));
+  if (isMapping(record.policies) && hasWrittenNumber(record.policies)) {
+    const json = JSON.stringify(record.policies);
+    checkHeap(parsedBytesOf(toUtf8(json)));
+    record.policies = JSON.parse(json);
+  }
   for (const part of [record, ...(Array.isArray(record.messages) ? record.messages : [])].filter(isMapping)) {
     for (const name in part) {
       const field = part[name];

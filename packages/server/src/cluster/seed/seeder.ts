@@ -13,6 +13,7 @@ import { type ExportedMessage, type ExportedRecord, LINE, OWN_SCHEMA } from "./e
 import { isText, loadSchemaCodec, textPayload, typedPayload } from "./payload.ts";
 import type { ParsedSeed } from "./read-seed.ts";
 import { SeedError, type SeedErrorCode } from "./seed-error.ts";
+import { type HeapMeter, UNCHECKED_BYTES } from "./seed-heap.ts";
 import type { SeedMessage, SeedNamespace, SeedRecord, SeedSchema, SeedTenant, SeedTopic } from "./seed-record.ts";
 import { type SeedTarget, seedTarget } from "./seed-target.ts";
 import { TopicWriter } from "./topic-writer.ts";
@@ -30,8 +31,28 @@ export interface SeedOptions {
 /** The producer of a seed that skips existing topics. Its sequence ids show how far an interrupted seed has come. */
 const PRODUCER_NAME = "pulsewire-seed";
 
+/** The heap that a loaded topic or partition takes, and each of its subscriptions. Measured, and rounded down. */
+const TOPIC_BYTES = 24 * 1024;
+const SUBSCRIPTION_BYTES = 4 * 1024;
+
+/** The number of records, subscriptions and messages between two checks of the heap. */
+const CHECK_INTERVAL = 8;
+
+const HEAP_ADVICE = "raise Node's --max-old-space-size, or seed less";
+
 /** What a seed that skips existing topics does with a topic. */
 type TopicState = "created" | "resumed" | "skipped";
+
+/** Stops a seed that has been applied in part. */
+class HeapFull extends Error {
+  constructor({ skipExisting }: SeedOptions) {
+    const applied =
+      skipExisting === true
+        ? "The topics that it has created are deleted"
+        : "The earlier records have been applied, and possibly a part of this one";
+    super(`the seed does not fit into the heap; ${HEAP_ADVICE}. ${applied}`);
+  }
+}
 
 /**
  * Fills a cluster with the records of a seed. If it skips existing topics, its own topics are marked as unfinished until
@@ -40,6 +61,8 @@ type TopicState = "created" | "resumed" | "skipped";
 export class Seeder {
   readonly #admin: AdminContext;
   readonly #options: SeedOptions;
+  readonly #heapLeftBytes: HeapMeter;
+  #steps = 0;
   /** Empty unless existing topics are skipped. */
   readonly #states = new Map<string, TopicState>();
   /** For each topic, the latest version of the schema that the records so far have given it. */
@@ -53,7 +76,8 @@ export class Seeder {
   /** The message that is being checked or written, for the line in an error. */
   #message: unknown;
 
-  constructor(admin: AdminContext, options: SeedOptions) {
+  constructor(admin: AdminContext, options: SeedOptions, heapLeftBytes: HeapMeter) {
+    this.#heapLeftBytes = heapLeftBytes;
     this.#admin = admin;
     this.#options = options;
   }
@@ -61,12 +85,16 @@ export class Seeder {
   /** Checks the records of all seeds, then applies them in order. Rejects with a `SeedError` that names the record. */
   async add(seeds: readonly ParsedSeed[]): Promise<void> {
     for (const seed of seeds) this.#check(seed);
+    if (!(await this.#haveRoom(seeds.flatMap(({ records }) => records as readonly SeedRecord[])))) {
+      const problem = "the topics of the seed do not fit into the heap";
+      throw new SeedError("Unreadable", `${problem}; ${HEAP_ADVICE}. Nothing has been applied`);
+    }
     try {
       for (const seed of seeds) {
         for (const [i, record] of (seed.records as readonly SeedRecord[]).entries()) {
           this.#message = undefined;
           await this.#apply(record).catch((cause) => {
-            throw this.#errorAt("Rejected", seed, i, cause);
+            throw this.#errorAt(cause instanceof HeapFull ? "Unreadable" : "Rejected", seed, i, cause);
           });
         }
       }
@@ -101,7 +129,39 @@ export class Seeder {
     return new SeedError(code, `${place}record ${index + 1}: ${(cause as Error).message}`, { cause });
   }
 
+  /** Returns whether the heap has room for the new topics among the records. */
+  async #haveRoom(records: readonly SeedRecord[]): Promise<boolean> {
+    const sizes = new Map<string, number>();
+    let needed = 0;
+    for (const record of records) {
+      if (!("topic" in record) || sizes.has(record.topic)) continue;
+      const { topic, partitions = 1, subscriptions = [] } = record;
+      // Too many partitions have an error of their own.
+      if (partitions > this.#admin.resources.partitionedTopics.max) continue;
+      const bytes = partitions * (TOPIC_BYTES + subscriptions.length * SUBSCRIPTION_BYTES);
+      sizes.set(topic, bytes);
+      needed += bytes;
+    }
+    if (needed < UNCHECKED_BYTES) return true;
+    let left = this.#heapLeftBytes(needed);
+    if (left > needed) return true;
+    for (const [topic, bytes] of sizes) {
+      // An invalid name is reported when its record is applied.
+      const exists = await (async () => seedTarget(this.#admin, topic).exists())().catch(() => true);
+      if (exists) continue;
+      left -= bytes;
+      if (left < 0) return false;
+    }
+    return true;
+  }
+
+  /** Counts a record, a subscription or a message. Throws if the heap is full. */
+  #step(): void {
+    if (++this.#steps % CHECK_INTERVAL === 0 && this.#heapLeftBytes(0) <= 0) throw new HeapFull(this.#options);
+  }
+
   async #apply(record: SeedRecord): Promise<void> {
+    this.#step();
     if ("tenant" in record) await this.#tenant(record);
     else if ("namespace" in record) await this.#namespace(record);
     else await this.#topic(record);
@@ -135,6 +195,8 @@ export class Seeder {
       for (const message of messages) this.#partitionOf(message, 1, () => 0);
       return;
     }
+    // All partitions are created in one step.
+    if (record.partitions !== undefined && !(await this.#haveRoom([record]))) throw new HeapFull(this.#options);
     await this.#namespace({ namespace: name.namespace });
     await target.create(record.partitions);
     // Create the partitions that an interruption has left out.
@@ -191,8 +253,10 @@ export class Seeder {
     const { all, writable } = await target.parts();
     const creatable = new Set(writable.map(String));
     await inTurns(this.#admin.clock, all, async (part) => {
+      this.#step();
       const topic = await this.#admin.topic(part, creatable.has(part.toString()));
       for (const name of subscriptions) {
+        this.#step();
         if (topic?.subscriptions.has(name) === false) await topic.createSubscription(name, "earliest");
       }
     });
@@ -208,6 +272,7 @@ export class Seeder {
       own ?? (await this.#admin.resources.schemas.versions(name)).filter(({ version }) => version <= versionMax);
     for (const given of messages) {
       this.#message = given;
+      this.#step();
       const schema = schemaOf(name, given, schemas);
       const isExported = given.publishTime !== undefined && (own !== undefined || given.schemaVersion !== undefined);
       const { data, key } = await this.#encode(fullName, given, schema, isExported);

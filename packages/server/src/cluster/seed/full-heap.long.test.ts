@@ -1,0 +1,40 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { type RunningCluster, startRunningCluster } from "../running-cluster.ts";
+import { seedTarget } from "./seed-target.ts";
+import { Seeder } from "./seeder.ts";
+
+let cluster: RunningCluster;
+beforeEach(async () => {
+  cluster = await startRunningCluster({ bookies: 1 });
+});
+afterEach(() => cluster.close());
+
+const add = (records, heapLeftBytes, options = {}) =>
+  new Seeder(cluster.admin, options, heapLeftBytes).add([{ records }]);
+const exists = (topic) => seedTarget(cluster.admin, topic).exists();
+const many = (itemOf) => Array.from({ length: 20 }, (_, i) => itemOf(i));
+
+it.each([
+  ["records", many((i) => ({ tenant: `t${i}` }))],
+  ["subscriptions", [{ topic: "b", subscriptions: many((i) => `s${i}`) }]],
+  ["messages", [{ topic: "b", messages: many((value) => ({ value })) }]],
+])("stops a seed whose %s fill the heap, and keeps the earlier records", async (_, records) => {
+  await expect(add([{ topic: "a" }, ...records], () => 0)).rejects.toThrow(
+    /^Unreadable: record \d+: the seed does not fit into the heap; .* The earlier records have been applied/,
+  );
+  expect(await exists("a")).toBe(true);
+});
+
+it("deletes the topics of a stopped seed that skips existing ones", async () => {
+  const records = [{ topic: "a", messages: many((value) => ({ value })) }];
+  await expect(add(records, () => 0, { skipExisting: true })).rejects.toThrow("that it has created are deleted");
+  expect(await exists("a")).toBe(false);
+});
+
+it("needs no room for topics that exist", async () => {
+  const records = many((i) => ({ topic: `t${i}` }));
+  await expect(add(records, () => 100_000)).rejects.toThrow("Nothing has been applied");
+  await cluster.seed(records);
+  await add([...records, { topic: "new" }], () => 100_000);
+  expect(await exists("new")).toBe(true);
+});
