@@ -1,6 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/client";
 import { toHex } from "@pulsewire/schemas";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { webSocketUrl } from "../cluster/access/cluster-url.ts";
 
@@ -69,11 +70,6 @@ function bytesOf(bytes: Uint8Array): string {
     // Not a text.
     return `Buffer.from("${toHex(bytes)}", "hex")`;
   }
-}
-
-/** Quotes a text for a shell, which then interprets no character in it. */
-export function shellQuoted(text: string): string {
-  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 /** Returns the command that prints a message. */

@@ -39,6 +39,8 @@ function adviceFor(
   if (error instanceof StorageError && dataDir !== undefined && !error.detail.startsWith("the journal directory")) {
     if (error.code === "InUse") return "stop it, or choose another folder with --data-dir";
     if (/ENOTDIR|EEXIST/.test(error.detail)) return "--data-dir needs a folder, not a file";
+    // An error that names the owner already says what to do.
+    if (/EACCES: .* belongs to /.test(error.detail)) return undefined;
     const isReadOnly = /EACCES|EPERM|EROFS|Permission denied|Read-only file system/i.test(error.detail);
     return isReadOnly ? `make ${dataDir} writable for this user, or choose another folder with --data-dir` : undefined;
   }

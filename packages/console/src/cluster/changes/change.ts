@@ -1,3 +1,4 @@
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import type { Cluster } from "../access/cluster.ts";
 
 /** A change of the cluster, and the command that does the same. */
@@ -16,19 +17,5 @@ export function adminCommand(group: string, action: string, name: string, ...opt
 export function commandLine([name = "", ...rest]: readonly string[], adminUrl: string): string {
   const address = ["--admin-url", adminUrl];
   const at = name === "admin" ? 0 : rest.includes("--") ? rest.indexOf("--") : rest.length;
-  return ["pulsewire", name, ...rest.slice(0, at), ...address, ...rest.slice(at)].map(quoted).join(" ");
-}
-
-/** Characters that a terminal would act on when they are pasted, or that a reader cannot see. */
-const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u;
-
-/** Returns a text as one word of bash and zsh. */
-function quoted(text: string): string {
-  if (/^[\w./:-][\w./:=,-]*$/.test(text)) return text;
-  if (!INVISIBLE.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;
-  const escaped = Array.from(new TextEncoder().encode(text), (byte) => {
-    const character = String.fromCharCode(byte);
-    return /[\w ./:=-]/.test(character) ? character : `\\${byte.toString(8).padStart(3, "0")}`;
-  });
-  return `$'${escaped.join("")}'`;
+  return ["pulsewire", name, ...rest.slice(0, at), ...address, ...rest.slice(at)].map(shellQuoted).join(" ");
 }

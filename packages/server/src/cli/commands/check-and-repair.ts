@@ -4,8 +4,8 @@ import { CliParser, examples } from "@pulsewire/tools/cli-parser";
 import type { CliCommand } from "@pulsewire/tools/command";
 import { printable } from "@pulsewire/tools/printable";
 import { formatJson } from "@pulsewire/tools/terminal/json";
-import { shellWord } from "@pulsewire/tools/terminal/shell-word";
 import { counted } from "@pulsewire/tools/terminal/units";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { Command } from "commander";
 import { checkFolder, repairFolder } from "../../cluster/data-folder/check-and-repair.ts";
@@ -61,8 +61,8 @@ function inputOf(parser: Command, args: readonly string[]): Input {
 
 async function textOf(report: CheckReport, { path, journalDirectory }: Input, work: string[] = []): Promise<string> {
   const journals =
-    journalDirectory === undefined ? "" : ` --journal-directory ${shellWord(resolve(journalDirectory), "JOURNALS")}`;
-  const conclusion = conclusionOf(report, printable(path), `pulsewire repair ${shellWord(path, "DIR")}${journals}`);
+    journalDirectory === undefined ? "" : ` --journal-directory ${shellQuoted(resolve(journalDirectory))}`;
+  const conclusion = conclusionOf(report, printable(path), `pulsewire repair ${shellQuoted(path)}${journals}`);
   return [...(await findingsOf(report)), ...work, conclusion].join("\n\n");
 }
 

@@ -1,4 +1,5 @@
 import { shownTopic } from "@pulsewire/tools/terminal/shell-word";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import type { SchemaRefusal } from "../../broker/schemas/schema-admission.ts";
 import {
   consumerIncompatibilities,
@@ -72,8 +73,7 @@ function ruleOf(strategy: SchemaCompatibilityStrategy): string {
 function afresh({ topics, adminUrl, isClosing }: RefusalFacts): string[] {
   // Without the URL, a command would use the user's current context, which can be production.
   const commands = topics.map(
-    (name) =>
-      `  ${CLI} topics delete ${shellQuoted(shownTopic(name), name)} --force --yes --admin-url ${shellQuoted(adminUrl)}`,
+    (name) => `  ${CLI} topics delete ${topicArgument(name)} --force --yes --admin-url ${shellQuoted(adminUrl)}`,
   );
   return [
     isClosing
@@ -84,8 +84,8 @@ function afresh({ topics, adminUrl, isClosing }: RefusalFacts): string[] {
   ];
 }
 
-/** Returns a word for a POSIX shell. Uses `instead` for a word that would be read as an option. */
-function shellQuoted(word: string, instead = word): string {
-  const safe = word.startsWith("-") ? instead : word;
-  return /^[\w.:/-]+$/.test(safe) ? safe : `'${safe.replaceAll("'", "'\\''")}'`;
+/** Returns the shortest name of a topic that a command does not read as an option. */
+function topicArgument(name: string): string {
+  const short = shownTopic(name);
+  return shellQuoted(short.startsWith("-") ? name : short);
 }

@@ -75,7 +75,9 @@ describe("a data directory", () => {
     const before = listing(dataDir);
     await expect(startRunningCluster({ dataDir })).rejects.toMatchObject({
       code: "Unreadable",
-      message: expect.stringMatching(/data\/metadata is missing, but 3 bookies have data. Restore it/),
+      message: expect.stringMatching(
+        /data\/metadata is missing, but 3 bookies have data. .*pulsewire check .*, restore it/,
+      ),
     });
     expect(listing(dataDir)).toEqual(before);
   });

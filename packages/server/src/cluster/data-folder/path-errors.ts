@@ -1,4 +1,4 @@
-import { accessTo } from "@pulsewire/runtime/node";
+import { accessTo, isInside } from "@pulsewire/runtime/node";
 import { isDenied, StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { MetadataError } from "../../metadata/index.ts";
 
@@ -39,11 +39,14 @@ async function withOwner(error: unknown, folder: string): Promise<unknown> {
   const access = await accessTo(path ?? folder);
   if (access === undefined) return error;
   const { owner, user } = access;
-  const advice =
-    owner === user
-      ? "Give the owner permission to read and write, with chmod -R u+rwX"
-      : `This process runs as ${user}. Run it as the owner, or change the owner with chown -R`;
-  return new StorageError(error.code, `${error.detail}. ${access.path} belongs to ${owner}. ${advice}`, { cause });
+  // The folder itself is missing if the owner is that of a parent.
+  const isParent = !isInside(access.path, folder);
+  const denied = `EACCES: permission denied${isParent ? ` for ${folder}` : ""}. ${access.path} belongs to ${owner}`;
+  const problem = owner === user ? denied : `${denied}, but this process runs as ${user}`;
+  let advice = "Run it as the owner, or change the owner with chown -R";
+  if (owner === user) advice = "Give the owner permission to read and write, with chmod -R u+rwX";
+  else if (isParent) advice = "Create the folder for this user, or choose another one";
+  return new StorageError(error.code, `${problem}. ${advice}`, { cause });
 }
 
 /** Converts an error of the file system or the database to a `StorageError` that contains the path. */

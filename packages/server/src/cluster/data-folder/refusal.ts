@@ -1,5 +1,6 @@
 import { createReadOnlyDisk } from "@pulsewire/runtime/node";
-import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
+import { isDenied, StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import { isDataDirectory, RESTORE_FILE, readClusterName } from "./data-format.ts";
 
 /**
@@ -9,8 +10,18 @@ import { isDataDirectory, RESTORE_FILE, readClusterName } from "./data-format.ts
 export async function refusalOf(error: unknown, path: string): Promise<unknown> {
   if (!(error instanceof StorageError) || error.code === "InUse") return error;
   if (!(await canBeChecked(path).catch(() => false))) return error;
-  const advice = `Before you delete or replace any file, run \`pulsewire check ${path}\``;
-  return new StorageError(error.code, `${error.detail}. ${advice}`, { cause: error.cause });
+  const check = `run \`pulsewire check ${shellQuoted(path)}\``;
+  return new StorageError(error.code, withCheck(error, check), { cause: error.cause });
+}
+
+/** Puts the check after the advice for a missing permission, but before advice that gives up data. */
+function withCheck(error: StorageError, check: string): string {
+  const { detail } = error;
+  if (isDenied(error)) return `${detail}. If the start still fails, ${check}`;
+  const [, problem = detail, remedy] = /^(.*)\. ((?:Restore|Use an empty) .*)$/s.exec(detail) ?? [];
+  const advised = `${problem}. Before you delete or replace any file, ${check}`;
+  if (remedy === undefined) return advised;
+  return `${advised}. If no repair is possible, ${remedy.charAt(0).toLowerCase()}${remedy.slice(1)}`;
 }
 
 /** A check would only repeat the error for an interrupted restore, and for the format of a newer version. */

@@ -1,4 +1,5 @@
 import { type Clock, deferred, type NodeId } from "@pulsewire/runtime";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import type { DamageReport } from "../../admin/damage-report.ts";
 import { inspectCopy } from "../../bookkeeper/bookie/inspect-copy.ts";
 import type { LossPolicy } from "../../bookkeeper/client/ledger-losses.ts";
@@ -166,8 +167,8 @@ export class DamageWatch implements LossPolicy, Inspector, Disposable {
     if (dataDir === undefined)
       return "Set `autoSkipNonRecoverableData` to skip what is lost, or delete the topic by force";
     return (
-      `Stop the server, and put missing files back. If they are gone, run \`pulsewire check ${dataDir}\` ` +
-      `and \`pulsewire repair ${dataDir} --accept-loss\`. You can also delete a topic by force`
+      `Stop the server, and put missing files back. If they are gone, run \`pulsewire check ${shellQuoted(dataDir)}\` ` +
+      `and \`pulsewire repair ${shellQuoted(dataDir)} --accept-loss\`. You can also delete a topic by force`
     );
   }
 }
