@@ -43,7 +43,7 @@ it("prints a dead letter with its escaped reason and a link, and no retry", asyn
   const id = await dev.printed(/message=(\S+)\n/);
   const letters = await client.subscribe({ topic: "attic", subscription: "check", initialPosition: "Earliest" });
   expect(String((await letters.receive()).messageId)).toBe(id);
-  expect((await finish()).split("\n").slice(4)).toEqual([
+  expect((await finish()).split("\n").slice(5)).toEqual([
     expect.stringMatching(/^Dead letter in attic, from orders, subscription "billing": Error: card[ -~]+declined$/),
     `  ${adminUrl}/console/topic/messages?topic=public/default/attic&message=${id}`,
     "",

@@ -29,6 +29,7 @@ describe("the command", () => {
     const { code, output } = await dev.ended;
     expect(code).toBe(7);
     expect(output.split("\n").slice(3)).toEqual([
+      `  Commands such as pulsewire send reach it with --admin-url ${adminUrl}`,
       "It keeps acknowledged messages, up to 256 MB for each topic. Production needs a retention policy for that.",
       `${serviceUrl} ${adminUrl} ${adminUrl.replace("http", "ws")}/ws/binary --reset`,
       "",

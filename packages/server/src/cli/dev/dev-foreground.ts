@@ -62,6 +62,8 @@ function greeting({ options, serviceUrl, adminUrl, controlUrl }: RunningCluster)
     printable(`Pulsewire is running for development, with its data in ${dataDir}.`),
     `  Pulsar   ${serviceUrl}`,
     `  Console  ${adminUrl}/console/`,
+    // Without the flag, a command uses the default ports or the user's context, which can be another cluster.
+    `  Commands such as pulsewire send reach it with --admin-url ${adminUrl}`,
     ...(controlUrl === undefined ? [] : [`  Control  ${controlUrl}`]),
     ...(EVERY_ADDRESS.has(host) ? [`Listening on all addresses (${host}), so other machines can connect.`] : []),
   ];
