@@ -12,6 +12,7 @@ import { platform, tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { crc32c } from "@pulsewire/protocol";
 import { isWindows } from "@pulsewire/runtime/node";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { startRunningCluster } from "../running-cluster.ts";
 import { openLevel } from "./level-database.ts";
@@ -33,8 +34,14 @@ describe("a refused start", () => {
     await (await start()).close();
     rmSync(join(dataDir, name));
     const { message } = await start().catch((error) => error);
-    expect(message).toContain(`pulsewire check ${dataDir}`);
+    expect(message).toContain(`pulsewire check ${shellQuoted(dataDir)}`);
     expect(message).not.toContain("empty folder");
+  });
+
+  it.each(["FORMAT", "bookies/0/VERSION"])("calls %s damaged if it has no object", async (name) => {
+    await (await start()).close();
+    writeFileSync(join(dataDir, name), "null");
+    await expect(start()).rejects.toThrow(`${name} is damaged`);
   });
 
   it("in another program's folder advises an empty one", async () => {

@@ -52,7 +52,10 @@ export async function readCookie(disk: Disk, path: string, what: string): Promis
   const file = await disk.open(path);
   try {
     const text = new TextDecoder().decode(await file.read(0, file.sizeBytes));
-    return text === "" ? undefined : (JSON.parse(text) as Cookie);
+    if (text === "") return undefined;
+    const cookie: unknown = JSON.parse(text);
+    if (typeof cookie !== "object" || cookie === null) throw new SyntaxError("the file has no object");
+    return cookie as Cookie;
   } catch (cause) {
     if (!(cause instanceof SyntaxError)) throw cause;
     throw new StorageError("Foreign", `${what}/${path.slice(slash + 1)} is damaged`, { cause });
