@@ -69,6 +69,14 @@ test("a subscription waits for the restore that the log, explain and the console
   expect((await t.admin.topics.internalStats("t")).cursors.s).not.toHaveProperty("waitsForRestore");
 });
 
+test.runIf(runsAll)("a subscription no longer waits for a restore once its backlog is cleared", async () => {
+  const { t, errors } = await start();
+  await t.client.subscribe({ topic: "t", subscription: "s" });
+  await expect.poll(() => errors[0]).toContain("ObjectArchived");
+  await t.admin.request("POST", `${PATH}/subscription/s/skip_all`);
+  expect((await t.admin.topics.internalStats("t")).cursors.s).not.toHaveProperty("waitsForRestore");
+});
+
 test.runIf(runsAll)("a seek by time fails only within the archived ledger", async () => {
   const { t, startMs, backlog } = await start();
   const seek = (ms) => t.admin.request("POST", `${PATH}/subscription/s/resetcursor/${startMs + ms}`);
@@ -76,6 +84,10 @@ test.runIf(runsAll)("a seek by time fails only within the archived ledger", asyn
   const consumer = await t.client.subscribe({ topic: "t", subscription: "late" });
   const failure = { retryable: false, message: expect.stringContaining("ObjectArchived") };
   await expect(consumer.seek(startMs + HOUR_MS / 2)).rejects.toMatchObject(failure);
+  const startMessageFromRollbackDurationMs = 1.5 * HOUR_MS;
+  await expect(t.client.createReader({ topic: "t", startMessageFromRollbackDurationMs })).rejects.toMatchObject(
+    failure,
+  );
   await seek(1.5 * HOUR_MS);
   expect(await backlog()).toBe(1);
 });

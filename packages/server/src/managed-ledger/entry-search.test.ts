@@ -122,6 +122,19 @@ describe("with archived ledgers", () => {
     expect(await findNewestBefore(logOf(TIMES, { archived }), timeMs)).toEqual(expected);
   });
 
+  it("a search ends if the first entry after them is lost", async () => {
+    const log = logOf([[10, 20], [null, 120], [210]], { archived: [0] });
+    await expect(findNewestBefore(log, 15)).rejects.toThrow("ObjectArchived: ledger 0");
+    expect(await findNewestExpired(log, EARLIEST_POSITION, 15)).toBeUndefined();
+  });
+
+  it("a search finds its result in a later offloaded ledger if the producer's clock is behind", async () => {
+    const log = logOf([[1, 2], [3, 4], [5, 7], [8]], { archived: [0] });
+    for (const ledgerId of [1, 2]) log.list.get(ledgerId).offload = { complete: true, bookkeeperDeleted: true };
+    expect(await findNewestBefore(log, 6)).toEqual(at(2, 0));
+    expect(await findNewestExpired(log, EARLIEST_POSITION, 6)).toEqual(at(2, 0));
+  });
+
   it("a search fails if its result lies within one of them", async () => {
     const log = logOf(TIMES, { archived: [0, 1, 2] });
     await expect(findNewestBefore(log, 115)).rejects.toThrow("ObjectArchived: ledger 1");

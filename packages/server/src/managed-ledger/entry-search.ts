@@ -118,10 +118,7 @@ class Search {
         await this.#decideArchived(position.ledgerId, error);
         continue;
       }
-      if (entry?.isLost === true) continue;
-      // Treat an entry that has been deleted in the meantime as a match, so that the search continues after it.
-      if (entry === undefined || this.#question.matches(entry)) this.#matchesUpTo(rank);
-      else this.#high = at - 1;
+      if (entry?.isLost !== true) this.#decide(entry, at, rank);
     }
   }
 
@@ -133,12 +130,51 @@ class Search {
     if (ledger === undefined) return;
     const isMatching = this.#question.assume(ledger);
     if (isMatching === true) return this.#matchesUpTo(Math.min(lastRankOf(ledger), this.#high));
-    // If the oldest entry on the bookies matches, all earlier entries do.
-    const onBookies = list.since(ledgerId + 1).find(({ offload }) => offload?.bookkeeperDeleted !== true);
-    if (onBookies !== undefined) await this.probe(onBookies.startRank + 1);
+    await this.#askLater(ledger);
     if (this.#low >= lastRankOf(ledger)) return;
     if (isMatching === undefined) throw error;
     this.#high = Math.max(this.#low, ledger.startRank);
+  }
+
+  /**
+   * Looks for a matching entry in the readable ledgers after an archived one, because all earlier entries then match too.
+   * Asks the bookies first. A bucket archives its oldest objects, so a bisection finds the oldest readable ledger.
+   */
+  async #askLater(archived: LedgerSlot): Promise<void> {
+    const later = this.#log.list.since(archived.ledgerId + 1);
+    const onBookies = later.findIndex(({ offload }) => offload?.bookkeeperDeleted !== true);
+    if (onBookies >= 0) await this.#readFrom(later[onBookies] as LedgerSlot);
+    let [from, to] = [0, onBookies < 0 ? later.length : onBookies];
+    while (from < to && this.#low < lastRankOf(archived)) {
+      const middle = Math.floor((from + to) / 2);
+      if ((await this.#readFrom(later[middle] as LedgerSlot)) === "archived") from = middle + 1;
+      else to = middle;
+    }
+  }
+
+  /** Decides the first intact entry from the start of a ledger on. */
+  async #readFrom({ startRank }: LedgerSlot): Promise<"archived" | undefined> {
+    for (let rank = startRank + 1; this.#isUndecided(rank); rank++) {
+      const position = this.#log.list.atRank(rank);
+      let entry: Entry | undefined;
+      try {
+        entry = position && (await this.#log.readEntry(position));
+      } catch (error) {
+        if (isArchived(error)) return "archived";
+        throw error;
+      }
+      if (entry?.isLost === true) continue;
+      this.#decide(entry, rank, rank);
+      break;
+    }
+    return undefined;
+  }
+
+  /** Applies an intact entry to the ranks from its own up to `lastRank`, between which all entries are lost. */
+  #decide(entry: Entry | undefined, rank: number, lastRank: number): void {
+    // Treat an entry that has been deleted in the meantime as a match, so that the search continues after it.
+    if (entry === undefined || this.#question.matches(entry)) this.#matchesUpTo(lastRank);
+    else this.#high = rank - 1;
   }
 
   #isUndecided(rank: number): boolean {

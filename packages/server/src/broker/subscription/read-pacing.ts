@@ -86,6 +86,7 @@ export class ReadPacing {
   moved(): void {
     this.stop();
     this.#retryMs = RETRY_MS;
+    this.#lastError = undefined;
   }
 
   stop(): void {

@@ -1,6 +1,7 @@
 import { ServerError } from "@pulsewire/protocol";
 import { ManagedLedgerError, type ManagedLedgerErrorCode } from "../../managed-ledger/index.ts";
 import { MetadataError } from "../../metadata/metadata-store.ts";
+import { isArchived } from "../../offload/offload-error.ts";
 import { BrokerError } from "../broker-error.ts";
 import { ResourceError } from "../resources/resource-error.ts";
 
@@ -26,4 +27,11 @@ export function toBrokerError(error: unknown): BrokerError {
     return new BrokerError(ServerError.TopicNotFound, error.message, { cause: error });
   }
   return BrokerError.from(error);
+}
+
+/** Throws the error of a search by time. Clients retry after a `PersistenceError`, but a restore takes too long for that. */
+export function rejectSearch(error: unknown): never {
+  throw isArchived(error)
+    ? new BrokerError(ServerError.UnknownError, (error as Error).message, { cause: error })
+    : error;
 }

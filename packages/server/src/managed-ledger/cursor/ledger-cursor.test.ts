@@ -182,6 +182,16 @@ test("a cursor skips the given number of unacknowledged entries", async () => {
   expect(cursor.backlogEntries).toBe(0);
 });
 
+test("a skip passes acknowledged ranges in several ledgers, and counts none of them", async () => {
+  const { cursor, at } = await setUp(25);
+  for (const i of [22, 2, 3, 9, 10, 11, 13, 20]) cursor.acknowledge(at[i] as Position);
+  const firstOpen = [2, 5, 1, 3, 4].map((count) => {
+    cursor.skip(count);
+    return cursor.nextUnacknowledged(at[0] as Position);
+  });
+  expect(firstOpen).toEqual([4, 12, 14, 17, 23].map((i) => at[i]));
+});
+
 test("a cursor returns the entries at the new position if it moves during a read", async () => {
   const fixture = await StorageFixture.start();
   const ledger = await fixture.node(0).factory.open("public/default/persistent/t", SMALL);

@@ -258,9 +258,14 @@ export class LedgerCursor implements ManagedCursor {
       return;
     }
     const { list } = this.#host;
-    let at = this.markDeleted;
-    for (let left = count; left > 0; left--) at = this.nextUnacknowledged(list.next(at));
-    if (count > 0) this.acknowledgeCumulative(at);
+    if (count <= 0) return;
+    // Acknowledged ranges lie in between, and each moves the end by its length. A count can be too large to step through.
+    let rank = list.rank(this.markDeleted) + count;
+    for (const { lowerExclusive, upperInclusive } of this.deletedRanges) {
+      if (list.rank(lowerExclusive) >= rank) break;
+      rank += list.count(lowerExclusive, upperInclusive);
+    }
+    this.acknowledgeCumulative(list.atRank(rank) as Position);
   }
 
   clearBacklog(): void {

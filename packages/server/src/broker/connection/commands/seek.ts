@@ -2,9 +2,9 @@
 // SUCCESS. Clients subscribe again automatically. Errors: MetadataError if the consumer does not exist, and
 // UnknownError if the time lies within an archived ledger.
 import { type CommandSeek, ServerError } from "@pulsewire/protocol";
-import { isArchived } from "../../../offload/offload-error.ts";
 import { BrokerError } from "../../broker-error.ts";
 import { LATEST_FROM } from "../../topic/subscribing/topic-positions.ts";
+import { rejectSearch } from "../../topic/to-broker-error.ts";
 import type { SeekTarget } from "../../topic/topic.ts";
 import type { BrokerConnection } from "../broker-connection.ts";
 import { openConsumer } from "./open-consumer.ts";
@@ -26,13 +26,7 @@ const JAVA_MESSAGE_PAUSE_MS = 10;
 export async function handleSeek(connection: BrokerConnection, body: CommandSeek): Promise<void> {
   const { topic, subscription } = openConsumer(connection, body.consumerId);
   const isJava = connection.session.clientVersion.startsWith("Pulsar-Java");
-  try {
-    await topic.seek(subscription, targetOf(body), isJava ? javaPauseMsOf(body) : 0);
-  } catch (error) {
-    // Clients retry after a PersistenceError, but a restore takes too long for that.
-    if (!isArchived(error)) throw error;
-    throw new BrokerError(ServerError.UnknownError, (error as Error).message, { cause: error });
-  }
+  await topic.seek(subscription, targetOf(body), isJava ? javaPauseMsOf(body) : 0).catch(rejectSearch);
   connection.answerSuccess(body.requestId);
 }
 

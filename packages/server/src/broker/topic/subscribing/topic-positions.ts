@@ -2,6 +2,7 @@ import { type CommandSubscribe, CommandSubscribeInitialPosition, type MessageIdD
 import { EARLIEST_POSITION, type ManagedLedger, type Position } from "../../../managed-ledger/index.ts";
 import type { InitialPosition } from "../../../managed-ledger/managed-ledger.ts";
 import { comparePositions } from "../../../managed-ledger/position.ts";
+import { rejectSearch } from "../to-broker-error.ts";
 import type { SeekTarget, SubscribeRequest } from "../topic.ts";
 import type { MessagePosition, VisibleLog } from "../topic-feature.ts";
 
@@ -35,7 +36,7 @@ export async function startOfReader(
   nowMs: number,
 ): Promise<Position> {
   const rollbackSec = command.startMessageRollbackDurationSec ?? 0;
-  if (rollbackSec > 0) return before(await ledger.positionAtTime(nowMs - rollbackSec * 1000));
+  if (rollbackSec > 0) return before(await ledger.positionAtTime(nowMs - rollbackSec * 1000).catch(rejectSearch));
   const id = command.startMessageId;
   if (id !== undefined && id.ledgerId < LATEST_FROM) {
     const start = id.ledgerId < 0 ? EARLIEST_POSITION : before(positionOfId(ledger, id));
