@@ -54,6 +54,43 @@ describe("an idle producer of client.send", () => {
     expect(await topics()).toHaveLength(Math.max(1, after));
   });
 
+  it.each([
+    [3, 0],
+    [2, 5],
+  ])("follows %d partitions that become %d while it rests, on a broker that creates any", async (before, after) => {
+    const { t, place, remove, topics, done } = await start(before, { pulsarVersion: "4.0" });
+    await place("abc");
+    await t.cluster.faults.broker(0).kill();
+    await Promise.all([t.cluster.faults.broker(0).restart(), t.time.advance(5000)]);
+    await done(remove());
+    if (after > 0) await t.admin.topics.createPartitioned("orders", after);
+    const ids = await place("abcdefghijklmnopqrstuvwxyz");
+    expect(new Set(ids.map(({ partition }) => partition)).size).toBe(Math.max(1, after));
+    expect(await topics()).toHaveLength(Math.max(1, after));
+  });
+
+  it("neither waits for a partition that is refused slowly, nor reports its recovery", async () => {
+    const states = [];
+    const { t, client, done } = await start(2, {}, { onConnectionChange: ({ state }) => states.push(state) });
+    await t.admin.subscriptions.create("orders", "s", "earliest");
+    const keys = [];
+    for (const key of "abcdef") keys[(await done(client.send(plain, "x".repeat(20_000), { key }))).partition] = key;
+    await done(client.send(plain, "x".repeat(400_000), { key: keys[0] }));
+    const quota = { limitSize: 300_000, limitTime: -1, policy: "producer_exception" };
+    await t.admin.namespaces.setBacklogQuota("public/default", quota);
+    t.cluster.faults.commands.delay("PRODUCER", 1200, { topic: "orders-partition-0" });
+    await Promise.all([t.admin.topics.unload("orders-partition-0"), t.time.advance(3000)]);
+    states.length = 0;
+    let stored = 0;
+    for (const i of range(5)) {
+      void client.send(plain, "y", { key: keys[1] }).then(() => stored++);
+      await t.time.advance(100);
+      expect(stored).toBe(i + 1);
+      await t.time.advance(2000);
+    }
+    expect(states).not.toContain("connected");
+  });
+
   it("uses the partitions that were added while it rested", async () => {
     const { t, place, unload } = await start(2);
     await place("a");

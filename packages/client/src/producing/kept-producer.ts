@@ -1,6 +1,4 @@
-import type { Clock } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
-import { within } from "../context/deadline.ts";
 import { AlreadyClosedError, type PulsarError } from "../errors/errors.ts";
 import { asLateSend } from "../errors/outage.ts";
 import type { MessageId } from "../messages/message-id.ts";
@@ -10,9 +8,6 @@ import type { Rest } from "./options/producer-options.ts";
 import { SendLine, type SendLineOptions } from "./send-line.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
-/** Maximum time in ms for which a slow partition that wakes holds back the messages of the others. */
-const WAKE_MS_MAX = 1000;
-
 /**
  * A producer that opens for its first message. If it cannot open, or ends later, the next message opens another one.
  * Messages keep the order of their calls.
@@ -21,7 +16,6 @@ const WAKE_MS_MAX = 1000;
  * message. A registration would bring back a deleted topic and its schema.
  */
 export class KeptProducer {
-  readonly #clock: Clock;
   readonly #open: (rest: Rest) => Promise<TopicProducer>;
   readonly #rest: Rest = { isIdle: () => this.#line.isEmpty && this.#producer?.isIdle === true, resting: new Set() };
   /** Whether the producer has the topic for itself. After another one has fenced it, it must not take the topic back. */
@@ -43,7 +37,6 @@ export class KeptProducer {
     open: (rest: Rest) => Promise<TopicProducer>,
     { isExclusive = false, isStandby = false }: { isExclusive?: boolean; isStandby?: boolean } = {},
   ) {
-    this.#clock = context.runtime.clock;
     this.#open = open;
     this.#isExclusive = isExclusive;
     this.#isStandby = isStandby;
@@ -104,11 +97,17 @@ export class KeptProducer {
     return this.release();
   }
 
-  /** Waits for the resting partitions, because the topic may now refuse them where it would accept a new producer. */
-  async #wake({ sends }: TopicProducer): Promise<void> {
-    const attempts = [...this.#rest.resting].map((partition) => partition.wake());
-    if (attempts.length === sends.length) await Promise.race(attempts);
-    await within(this.#clock, WAKE_MS_MAX, Promise.all(attempts));
+  /**
+   * Registers the resting partitions that the topic still has. Some brokers would create any other one, which no consumer reads.
+   * If no partition is registered, waits for the first answer, because the topic may now refuse the schema of this producer
+   * where it would accept that of a new one.
+   */
+  async #wake(producer: TopicProducer): Promise<void> {
+    await producer.whenCurrent();
+    const { resting } = this.#rest;
+    const isRegistered = producer.sends.filter(({ connected }) => connected).length > resting.size;
+    const attempts = [...resting].map((partition) => partition.wake());
+    if (!isRegistered && attempts.length > 0) await Promise.race(attempts);
   }
 
   /** Wakes the producer, or replaces it. */

@@ -23,6 +23,11 @@ export interface MessageTarget {
   cancel?(): void;
 }
 
+/** The sends of one partition or segment. */
+export interface PartitionSends extends WatchedSends {
+  readonly connected: boolean;
+}
+
 /** The partitions of a regular topic, or the segments of a scalable topic, as its producer uses them. */
 export interface ProducerPartitions {
   /** The name of the producer. */
@@ -37,7 +42,7 @@ export interface ProducerPartitions {
   readonly pendingMessages: number;
   /** The error that has ended one of the partitions for good, if any. */
   readonly ended: PulsarError | undefined;
-  readonly sends: readonly WatchedSends[];
+  readonly sends: readonly PartitionSends[];
   /** Returns the partitions without a connection, except for those that start lazily. */
   disconnected(): Pick<Disconnection, "topic" | "error">[];
   /**

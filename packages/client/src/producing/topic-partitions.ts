@@ -1,6 +1,5 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
-import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { STALLED_MS, within } from "../context/deadline.ts";
 import { retrying } from "../context/retry.ts";
@@ -14,7 +13,7 @@ import { BatchTimer } from "./partition/batch-timer.ts";
 import { ExclusiveAccess } from "./partition/exclusive-access.ts";
 import type { OwnSchema } from "./partition/message-schemas.ts";
 import { PartitionProducer } from "./partition/partition-producer.ts";
-import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
+import type { MessageTarget, PartitionSends, ProducerPartitions } from "./producer-partitions.ts";
 import { SendLine } from "./send-line.ts";
 
 /** Maximum time in ms for which messages wait for the number of partitions. They then use the known ones. */
@@ -43,6 +42,8 @@ export class TopicPartitions implements ProducerPartitions {
   #ended: PulsarError | undefined;
   /** Whether another topic may have the name now, because it was created again or is on another cluster. */
   #mayBeReplaced = false;
+  /** Whether a partition has rested since the last count. It would not have heard of a deletion. */
+  #hasRested = false;
   #recounting: Promise<void> | undefined;
   /** The new partition that is being opened before messages can use it. */
   #adding: PartitionProducer | undefined;
@@ -136,7 +137,7 @@ export class TopicPartitions implements ProducerPartitions {
     return down.map(({ topic, connectionError: error }) => ({ topic, error }));
   }
 
-  get sends(): readonly WatchedSends[] {
+  get sends(): readonly PartitionSends[] {
     return this.#partitions;
   }
 
@@ -249,8 +250,9 @@ export class TopicPartitions implements ProducerPartitions {
         this.#ended ??= error;
         if (isMissing(error)) this.#mayBeReplaced = true;
       },
-      onTopicLeft: () => {
+      onTopicLeft: (rests = false) => {
         this.#mayBeReplaced = true;
+        this.#hasRested ||= rests;
       },
     });
   }
@@ -260,9 +262,12 @@ export class TopicPartitions implements ProducerPartitions {
     const { lookup, waits, logger } = this.#context;
     const topic = this.#options.topic.toString();
     const late = (): PulsarError => new TimeoutError(`no response within ${RECOUNT_MS_MAX} ms`);
+    // After a rest, a missing topic is created as for a new producer.
+    const creates = this.#hasRested;
     this.#mayBeReplaced = false;
+    this.#hasRested = false;
     try {
-      const resized = lookup.partitionCount(topic, false).then((count) => this.#resize(count));
+      const resized = lookup.partitionCount(topic, creates).then((count) => this.#resize(count));
       await waits.bounded(resized, RECOUNT_MS_MAX, late);
     } catch (error) {
       logger.debug(`${topic}: cannot count the partitions again: ${String(error)}`);

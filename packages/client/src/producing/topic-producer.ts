@@ -1,6 +1,5 @@
 import { type CallObserver, isBytes, keepUnwrapped, observed, type TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
-import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { STALLED_MS, within } from "../context/deadline.ts";
 import type { HeldSends } from "../context/pending-sends.ts";
@@ -22,7 +21,7 @@ import type { KeyOf, ResolvedProducerOptions } from "./options/producer-options.
 import { isSameSchema } from "./options/topic-definition.ts";
 import { MessageSchemas } from "./partition/message-schemas.ts";
 import { sendLimit } from "./partition/send-limit.ts";
-import type { MessageTarget, ProducerPartitions } from "./producer-partitions.ts";
+import type { MessageTarget, PartitionSends, ProducerPartitions } from "./producer-partitions.ts";
 import { checkOptionNames, isComplete, producerMessageOf } from "./send-arguments.ts";
 import { SendLine } from "./send-line.ts";
 import { ValueWriter } from "./value-writer.ts";
@@ -105,7 +104,7 @@ export class TopicProducer implements Producer<unknown> {
     return this.#partitions.disconnected().map((partition) => ({ ...partition, subscription: undefined }));
   }
 
-  get sends(): readonly WatchedSends[] {
+  get sends(): readonly PartitionSends[] {
     return this.#partitions.sends;
   }
 
@@ -200,6 +199,11 @@ export class TopicProducer implements Producer<unknown> {
   /** Resolves when a send may have room in all partitions. Returns `undefined` if it has room now. */
   whenRoom(): Promise<void> | undefined {
     return this.#partitions.whenRoom();
+  }
+
+  /** Resolves when the partitions are those that the topic has now. Never rejects. */
+  whenCurrent(): Promise<void> | undefined {
+    return this.#partitions.whenCurrent?.();
   }
 
   /** Returns the time limit for messages that wait with `whenRoom`. */

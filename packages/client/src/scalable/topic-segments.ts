@@ -1,6 +1,5 @@
 import { Backoff, type Deferred, deferred, ignoreFailure, pause, TimeLimit } from "@pulsewire/runtime";
 import type { Disconnection } from "../connection/disconnection.ts";
-import type { WatchedSends } from "../context/broker-watch.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { checkTransaction } from "../coordinators/transaction-checks.ts";
 import { forCaller } from "../errors/caller-errors.ts";
@@ -14,7 +13,7 @@ import { BatchTimer } from "../producing/partition/batch-timer.ts";
 import { scalableHash } from "../producing/partition/entry-hashes.ts";
 import { ExclusiveAccess } from "../producing/partition/exclusive-access.ts";
 import type { OwnSchema } from "../producing/partition/message-schemas.ts";
-import type { MessageTarget, ProducerPartitions } from "../producing/producer-partitions.ts";
+import type { MessageTarget, PartitionSends, ProducerPartitions } from "../producing/producer-partitions.ts";
 import { covers, type Segment, type TopicLayout } from "./layout.ts";
 import { LayoutWatch } from "./layout-watch.ts";
 import { PendingMessages } from "./pending-messages.ts";
@@ -117,7 +116,7 @@ export class TopicSegments implements ProducerPartitions {
     return down.map(({ producer: { topic, connectionError: error } }) => ({ topic, error }));
   }
 
-  get sends(): readonly WatchedSends[] {
+  get sends(): readonly PartitionSends[] {
     return Array.from(this.#senders.values(), ({ producer }) => producer);
   }
 

@@ -52,8 +52,8 @@ export interface PartitionProducerOptions {
   readonly stats: ProducerStatsRecorder;
   readonly timer: BatchTimer;
   readonly access: ExclusiveAccess;
-  /** Called when the broker has closed the topic, or the client has left its cluster. */
-  readonly onTopicLeft?: () => void;
+  /** Called when the broker has closed the topic, the client has left its cluster, or the producer begins to rest. */
+  readonly onTopicLeft?: (rests?: boolean) => void;
   /** Called when a producer that has been open accepts no more messages. */
   readonly onEnded?: (error: PulsarError) => void;
   /** The first hash of each entry bucket but the first one. Only for a segment of a scalable topic. */
@@ -124,6 +124,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   #lastStored: StoredEntriesQuery["after"];
   /** The highest sequence id that this producer has stored on the current cluster, outside of transactions. */
   #highestStored = -1;
+  /** Whether the last registration has succeeded. A refused producer does not rest, because that would look like a recovery. */
+  #isAccepted = false;
   /** Whether the topic accepts no more messages. */
   #terminated = false;
   /** Set from a rejection of all pending messages until one is stored. */
@@ -563,10 +565,11 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   /** Lets an idle producer keep a new connection without registering there. The connection reports its end as usual. */
   #rests(connection: Connection): boolean {
     const { rest } = this.#options;
-    if (!this.#opened || !connection.open || rest?.isIdle() !== true) return false;
+    if (!this.#isAccepted || !connection.open || rest?.isIdle() !== true) return false;
     this.#wire.detach();
     connection.attachProducer(this.#registration.producerId, this);
     rest.resting.add(this);
+    this.#onTopicLeft?.(true);
     return true;
   }
 
@@ -584,6 +587,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
       await this.#access.whenAllowed(this);
       if (this.ended !== undefined) return;
     }
+    this.#isAccepted = false;
     const success = await this.#registration.register(connection, this, this.#queue.mayRepeat);
     if (this.ended !== undefined || this.#access?.mayHold(this) === false) {
       await this.#registration.withdraw(connection);
@@ -594,6 +598,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
       await this.#registration.withdraw(connection);
       throw connectionLost(`${this.topic}: another producer has used the name ${success.producerName}`);
     }
+    this.#isAccepted = true;
     this.#access?.set(this, true);
     this.#wire.use(connection, success);
     this.#wire.highestWritten = Math.max(this.#wire.highestWritten, atBroker);
