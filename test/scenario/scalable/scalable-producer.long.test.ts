@@ -43,3 +43,18 @@ test("a producer that closes during a split stores its pending messages", async 
   const [id] = await Promise.all([producer.send("last"), producer.close(), t.time.advance(20_000)]);
   expect(id.entryId).toBe(0);
 });
+
+test("an idle producer of client.send follows the segments that change while it rests", async () => {
+  await using t = await startTestCluster({ network: "memory", clock: "virtual" });
+  const done = async (call) => (await Promise.all([call, t.time.advance(5000)]))[0];
+  const keys = [..."abcdefgh"];
+  const send = () => done(Promise.all(keys.map((key) => t.client.send(TOPIC, key, { key }))));
+  await send();
+  const changes = ["split/0", "split/1", "merge/3/4"];
+  for (const change of changes) {
+    await done(t.admin.namespaces.unload("public/default"));
+    await done(t.admin.request("POST", `${REST}/${change}`));
+    expect((await send()).map(({ isDuplicate }) => isDuplicate)).toEqual(keys.map(() => false));
+  }
+  expect(t.client.health()).toMatchObject({ ready: true, disconnected: [] });
+});
