@@ -23,7 +23,6 @@ import { check } from "./suites/check.ts";
 import { clientAlone } from "./suites/client-alone.ts";
 import { clients } from "./suites/clients.ts";
 import { webConsole } from "./suites/console.ts";
-import { defaultCluster } from "./suites/default-cluster.ts";
 import { dev } from "./suites/dev.ts";
 import { durableLog } from "./suites/durable-log.ts";
 import { everyday, everydayReal } from "./suites/everyday.ts";
@@ -93,7 +92,6 @@ const suites: readonly Suite[] = [
   move,
   durable,
   durableLatency,
-  defaultCluster,
   worstCases,
   attacks,
 ];
@@ -119,7 +117,6 @@ For ${everyday.name}, ${everydayReal.name} and ${handlerOutages.name}:
   --rounds COUNT     rounds after the warm-up
 
 ${singleMessages.name} takes them all, ${steady.name} all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} and ${durableLog.name} take --baseline.
-${defaultCluster.name} needs --baseline, and takes --rounds.
 `;
 
 const { values } = readArguments(USAGE, {

@@ -1,6 +1,3 @@
-/** Offsets, lengths and addresses of a write that bypasses the page cache are multiples of this size. */
-export const BLOCK_BYTES = 4096;
-
 /** An open file. Data is appended, and can be read at any offset. */
 export interface DiskFile {
   /**
@@ -41,11 +38,6 @@ export interface Disk {
   list(path: string): Promise<string[]>;
   /** Makes creations, renames and removals in a folder durable. */
   syncFolder(path: string): Promise<void>;
-  /**
-   * Returns a buffer of zeros from which a large `append` can bypass the system's cache. For that, the index of the first
-   * appended byte and the size of the file must be equal modulo 4,096.
-   */
-  allocate?(lengthBytes: number): Uint8Array;
   /** Returns how full the disk is. */
   usage(): Promise<{
     /** Bytes that are not available for new data. */

@@ -10,7 +10,7 @@ export type { Codec, CompressionName } from "./codec.ts";
 export { CodecUnavailableError } from "./compression/errors.ts";
 export { lz4Compress, lz4Decompress } from "./compression/lz4-block.ts";
 export { commonNameOf } from "./crypto/certificate.ts";
-export { BLOCK_BYTES, type Disk, type DiskFile } from "./disk.ts";
+export type { Disk, DiskFile } from "./disk.ts";
 export type { DataKey, Encryption } from "./encryption.ts";
 export { Backoff, type BackoffOptions } from "./kit/backoff.ts";
 export { fromAnyBase64, fromBase64, toBase64 } from "./kit/base64.ts";

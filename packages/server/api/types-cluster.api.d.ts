@@ -149,7 +149,6 @@ interface Disk {
     remove(path: string): Promise<void>;
     list(path: string): Promise<string[]>;
     syncFolder(path: string): Promise<void>;
-    allocate?(lengthBytes: number): Uint8Array;
     usage(): Promise<{
         usedBytes: number;
         totalBytes: number;

@@ -1,10 +1,12 @@
-import { BLOCK_BYTES, type Disk, type DiskFile, type Random, Serial } from "@pulsewire/runtime";
+import { type Disk, type DiskFile, type Random, Serial } from "@pulsewire/runtime";
 import { between, happens } from "./chance.ts";
 import { DiskError } from "./disk-error.ts";
 import { type DiskFaults, NO_DISK_FAULTS } from "./faults.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import { StoredFile } from "./stored-file.ts";
 import type { World } from "./world.ts";
+
+const BLOCK_BYTES = 4096;
 
 /** The size that `usage` returns for a disk without a limit. */
 const UNLIMITED_BYTES = 1024 ** 4;

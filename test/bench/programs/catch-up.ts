@@ -1,5 +1,5 @@
-// Writes a backlog or reads it from the start. With `write`, each entry contains one message.
-// catch-up.ts URL TOPIC MESSAGES BYTES write | write-batches | read
+// Writes a backlog or reads it from the start. Each entry contains one message.
+// catch-up.ts URL TOPIC MESSAGES BYTES write | read
 import { MessageId, PulsarClient } from "@pulsewire/client";
 
 const [url = "", topic = "", messagesText = "", bytesText = "", mode = ""] = process.argv.slice(2);
@@ -8,15 +8,12 @@ const payload = new Uint8Array(Number(bytesText)).fill(97);
 
 const client = new PulsarClient({ serviceUrl: url, memoryLimitBytes: 256 * 1024 * 1024 });
 const startMs = performance.now();
-if (mode !== "read") {
-  const batchingEnabled = mode === "write-batches";
-  const inFlight = batchingEnabled ? 20_000 : 1000;
-  const options = { topic, batchingEnabled, blockIfQueueFull: true, maxPendingMessages: inFlight };
-  const producer = await client.createProducer(options);
+if (mode === "write") {
+  const producer = await client.createProducer({ topic, batchingEnabled: false, blockIfQueueFull: true });
   let last: Promise<unknown> = Promise.resolve();
   for (let n = 0; n < messages; n++) {
     last = producer.send(payload);
-    if (n % inFlight === inFlight - 1) await last;
+    if (n % 1000 === 999) await last;
   }
   await producer.flush();
 } else {

@@ -1,8 +1,9 @@
 import { constants, writev } from "node:fs";
 import { type FileHandle, statfs } from "node:fs/promises";
-import { BLOCK_BYTES } from "../disk.ts";
 import { type OpenFile, reopen } from "./reopen.ts";
 
+/** Offsets, lengths and addresses of a direct write are multiples of this size. */
+const BLOCK_BYTES = 4096;
 const PAGE_BYTES = 64 * 1024;
 /**
  * Maximum size of one write, without its zeros. Most groups of a journal need only one write. The system provides
@@ -41,12 +42,17 @@ export class DirectWriter {
 
   /** Returns `undefined` if the platform or the file system is not suitable. Never rejects. */
   static async open(file: OpenFile): Promise<DirectWriter | undefined> {
-    const handle = await openDirectly(file, constants.O_DSYNC);
-    if (handle === undefined) return undefined;
-    const memory = alignedMemory(BUFFER_BYTES + PAGE_BYTES);
-    if (memory !== undefined) return new DirectWriter(handle, memory);
-    await handle.close().catch(() => undefined);
-    return undefined;
+    const { O_WRONLY, O_DSYNC, O_DIRECT } = constants;
+    try {
+      if (O_DIRECT === undefined || !FILE_SYSTEMS.has((await statfs(file.path)).type)) return undefined;
+      // The memory of WebAssembly starts at a page boundary, as `O_DIRECT` requires.
+      const pages = BUFFER_BYTES / PAGE_BYTES + 1;
+      const { buffer } = new WebAssembly.Memory({ initial: pages, maximum: pages });
+      return new DirectWriter(await reopen(file, O_WRONLY | O_DSYNC | O_DIRECT), buffer);
+    } catch {
+      // The caller writes in the ordinary way, which reports any problem with the file itself.
+      return undefined;
+    }
   }
 
   /** Must be called when the file is changed in another way. */
@@ -98,39 +104,11 @@ export class DirectWriter {
       writev(this.#handle.fd, [blocks, ...room], offset, (error, written) => {
         if (error?.code === "EINVAL") this.#isUnsupported = true;
         if (error === null) resolve(written >= blocks.length);
-        else if (isDeclined(error)) resolve(false);
+        else if (DECLINED.has(error.code)) resolve(false);
         else reject(error);
       });
     });
   }
-}
-
-/** Opens a file for direct writes. Returns `undefined` if the platform or the file system is not suitable. Never rejects. */
-export async function openDirectly(file: OpenFile, flags = 0): Promise<FileHandle | undefined> {
-  const { O_WRONLY, O_DIRECT } = constants;
-  try {
-    if (O_DIRECT === undefined || !FILE_SYSTEMS.has((await statfs(file.path)).type)) return undefined;
-    return await reopen(file, O_WRONLY | O_DIRECT | flags);
-  } catch {
-    // The caller writes in the ordinary way, which reports any problem with the file itself.
-    return undefined;
-  }
-}
-
-/** Returns memory for direct writes, or `undefined` if the platform has none or lacks the address space. */
-export function alignedMemory(lengthBytes: number): ArrayBuffer | undefined {
-  if (constants.O_DIRECT === undefined) return undefined;
-  const pages = Math.ceil(lengthBytes / PAGE_BYTES);
-  try {
-    // The memory of WebAssembly starts at a page boundary, as `O_DIRECT` requires.
-    return new WebAssembly.Memory({ initial: pages, maximum: pages }).buffer;
-  } catch {
-    return undefined;
-  }
-}
-
-export function isDeclined({ code }: NodeJS.ErrnoException): boolean {
-  return DECLINED.has(code);
 }
 
 function inBlocks(bytes: number): number {

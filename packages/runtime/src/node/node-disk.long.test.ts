@@ -1,12 +1,10 @@
-import { randomBytes } from "node:crypto";
-import { constants, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { constants, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { whileBusy } from "./busy-files.ts";
 import { BUFFER_BYTES } from "./direct-writer.ts";
 import { createNodeDisk, createReadOnlyDisk, durableFlag } from "./node-disk.ts";
-import { UncachedAppends } from "./uncached-appends.ts";
 
 let root: string;
 beforeEach(() => {
@@ -58,59 +56,12 @@ it("a read-only disk reads files, but does not create or change them", async () 
   expect(await disk.list("")).toEqual(["file"]);
 });
 
-describe("a large append from the disk's own buffer", () => {
-  const MB = 2 ** 20;
-
-  /** Appends `length` bytes to a file of `size` bytes, and checks the whole file. */
-  async function appendAfter(folder, size, length, index = size % 4096) {
-    const disk = createNodeDisk(folder);
-    const file = await disk.open(`${size}-${length}-${index}`);
-    onTestFinished(() => file.close());
-    const before = randomBytes(size);
-    await file.append(before);
-    // The page cache then has the old end of the file.
-    await file.read(0, size);
-    const bytes = disk.allocate(index + length).subarray(index);
-    bytes.set(randomBytes(length));
-    await file.append(bytes);
-    await file.append(Buffer.from("end"));
-    const expected = Buffer.concat([before, bytes, Buffer.from("end")]);
-    expect(file.sizeBytes).toBe(expected.length);
-    expect(expected.equals(await file.read(0, expected.length + 4096))).toBe(true);
-  }
-
-  it("stores exactly its bytes, wherever it starts and ends in a block", async () => {
-    for (const size of [0, 16, 4095, 8192]) {
-      for (const length of [MB - 1, MB, MB + 4080, MB + 4097]) await appendAfter(root, size, length);
-    }
-    await appendAfter(root, 16, 2 * MB, 17);
-  });
-
-  it.runIf(existsSync("/dev/shm"))("works on a file system without direct writes", async () => {
-    const folder = mkdtempSync("/dev/shm/pulsewire-");
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    await appendAfter(folder, 16, 2 * MB);
-  });
-
-  it.each([0, 8192])("stores the rest in the ordinary way if the direct write takes %i bytes", async (length) => {
-    const { write } = UncachedAppends.prototype;
-    const spy = vi.spyOn(UncachedAppends.prototype, "write").mockImplementation(function (file, bytes, offset) {
-      return write.call(this, file, bytes.subarray(0, length), offset);
-    });
-    onTestFinished(() => spy.mockRestore());
-    await appendAfter(root, 16, 2 * MB);
-    expect(spy).toHaveBeenCalledTimes(process.platform === "linux" ? 1 : 0);
-  });
-});
-
 it.skipIf(process.platform === "win32")("does not write to a file that has taken the path of an open one", async () => {
-  const disk = createNodeDisk(root);
-  const file = await disk.open("file");
-  onTestFinished(() => file.close());
+  const file = await createNodeDisk(root).open("file");
   rmSync(join(root, "file"));
   writeFileSync(join(root, "file"), "other");
-  await file.append(disk.allocate(2 ** 21));
   await Promise.allSettled([file.appendDurably(Buffer.from("own"))]);
+  await file.close();
   expect(readFileSync(join(root, "file"), "utf8")).toBe("other");
 });
 

@@ -2,13 +2,12 @@ import { constants, fdatasync, fsync, writev } from "node:fs";
 import { type FileHandle, open, readdir, rename, rm, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { BLOCK_BYTES, type Disk, type DiskFile } from "../disk.ts";
+import type { Disk, DiskFile } from "../disk.ts";
 import { whileBusy } from "./busy-files.ts";
 import { DirectWriter, zeros } from "./direct-writer.ts";
 import { createFolder } from "./node-files.ts";
 import { readRange } from "./read-range.ts";
-import { type OpenFile, reopen } from "./reopen.ts";
-import { UncachedAppends } from "./uncached-appends.ts";
+import { reopen } from "./reopen.ts";
 
 /**
  * Returns the flag that makes each write durable. Without a flag, each durable write is followed by a sync. Windows has
@@ -24,7 +23,6 @@ const ZEROS = new Uint8Array(64 * 1024);
 class NodeFile implements DiskFile {
   readonly #path: string;
   readonly #handle: FileHandle;
-  readonly #uncached: UncachedAppends | undefined;
   #sizeBytes: number;
   /**
    * A handle whose writes are durable. Such a write needs one task in the thread pool, and a write with a sync needs
@@ -41,10 +39,9 @@ class NodeFile implements DiskFile {
   readonly #writes = new Set<Promise<void>>();
   #closed = false;
 
-  constructor(path: string, handle: FileHandle, sizeBytes: number, uncached?: UncachedAppends) {
+  constructor(path: string, handle: FileHandle, sizeBytes: number) {
     this.#path = path;
     this.#handle = handle;
-    this.#uncached = uncached;
     this.#sizeBytes = sizeBytes;
   }
 
@@ -52,15 +49,7 @@ class NodeFile implements DiskFile {
     return this.#sizeBytes;
   }
 
-  get #file(): OpenFile {
-    return { path: this.#path, handle: this.#handle };
-  }
-
   append(bytes: Uint8Array, roomBytes = 0): Promise<void> {
-    const uncached = this.#uncached;
-    if (uncached?.accepts(bytes, this.#sizeBytes)) {
-      return this.#whileOpen(() => this.#appendUncached(uncached, bytes, roomBytes));
-    }
     return this.#whileOpen(() => this.#writeTo(this.#handle.fd, bytes, roomBytes));
   }
 
@@ -70,7 +59,8 @@ class NodeFile implements DiskFile {
       return this.sync();
     }
     return this.#whileOpen(async () => {
-      this.#directOpened ??= DirectWriter.open(this.#file).then((direct) => {
+      const file = { path: this.#path, handle: this.#handle };
+      this.#directOpened ??= DirectWriter.open(file).then((direct) => {
         this.#direct = direct;
       });
       await this.#directOpened;
@@ -78,7 +68,7 @@ class NodeFile implements DiskFile {
         this.#sizeBytes += bytes.length;
         return;
       }
-      this.#durable ??= reopen(this.#file, constants.O_WRONLY | DURABLE);
+      this.#durable ??= reopen(file, constants.O_WRONLY | DURABLE);
       await this.#writeTo((await this.#durable).fd, bytes, roomBytes);
     });
   }
@@ -112,20 +102,6 @@ class NodeFile implements DiskFile {
     await durable?.close();
     await this.#direct?.close();
     await this.#handle.close();
-  }
-
-  /**
-   * Writes the incomplete blocks at both ends through the page cache. The three writes run in turn, because Linux keeps its
-   * cache consistent only if no ordinary write changes a page while a direct one runs.
-   */
-  async #appendUncached(uncached: UncachedAppends, bytes: Uint8Array, roomBytes: number): Promise<void> {
-    const headBytes = (BLOCK_BYTES - (this.#sizeBytes % BLOCK_BYTES)) % BLOCK_BYTES;
-    await this.#writeTo(this.#handle.fd, bytes.subarray(0, headBytes), 0);
-    const written = await uncached
-      .write(this.#file, bytes.subarray(headBytes), this.#sizeBytes)
-      .catch((error: Error) => Promise.reject(this.#withPath(error)));
-    this.#sizeBytes += written;
-    await this.#writeTo(this.#handle.fd, bytes.subarray(headBytes + written), roomBytes);
   }
 
   /** Adds the path, which is missing from the system's message. */
@@ -171,7 +147,6 @@ class NodeFile implements DiskFile {
  */
 export function createNodeDisk(root: string, platform: string = process.platform): Disk {
   const at = (path: string): string => join(root, path);
-  const uncached = new UncachedAppends();
   return {
     async open(path: string): Promise<DiskFile> {
       await createFolder(dirname(at(path)));
@@ -180,9 +155,8 @@ export function createNodeDisk(root: string, platform: string = process.platform
       await made.close();
       const handle = await whileBusy(() => open(at(path), "r+"), platform);
       const { size } = await handle.stat();
-      return new NodeFile(at(path), handle, size, uncached);
+      return new NodeFile(at(path), handle, size);
     },
-    allocate: (lengthBytes: number) => uncached.allocate(lengthBytes),
     rename: (from: string, to: string) => whileBusy(() => rename(at(from), at(to)), platform),
     remove: (path: string) => whileBusy(() => rm(at(path), { force: true }), platform),
     async list(path: string): Promise<string[]> {

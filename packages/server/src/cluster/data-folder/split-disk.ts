@@ -10,8 +10,6 @@ export function isInJournal(path: string): boolean {
 export function splitDisk({ ledgers, journal }: Readonly<Record<"ledgers" | "journal", Disk>>): Disk {
   const of = (path: string): Disk => (isInJournal(path) ? journal : ledgers);
   return {
-    // Only entry logs use `allocate`.
-    ...(ledgers.allocate && { allocate: ledgers.allocate.bind(ledgers) }),
     open: (path) => of(path).open(path),
     rename: (from, to) => of(from).rename(from, to),
     remove: (path) => of(path).remove(path),

@@ -18,23 +18,6 @@ test("removes a write that is still running when an early sync fails", async () 
   expect(file.sizeBytes).toBe(sizeBytes);
 });
 
-test("appends from the disk's buffer, at the same place within a block as in the file", async () => {
-  const allocate = vi.fn((length) => new Uint8Array(length));
-  const logs = new EntryLogs(Object.assign(createMemoryDisk(), { allocate }), parseBookieSettings());
-  await logs.write(entriesOf(1, 0, 0));
-  const [{ file }] = logs.all();
-  const append = vi.spyOn(file, "append");
-  for (const [entryId, length] of [100, 3, 2500].entries()) {
-    const { sizeBytes } = file;
-    const entries = entriesOf(2, 2 * entryId, 2 * entryId + 1, "x".repeat(length));
-    const [run] = await logs.write(entries);
-    const [bytes] = append.mock.lastCall;
-    expect(bytes.byteOffset).toBe(sizeBytes % 4096);
-    expect(bytes.buffer).toBe(allocate.mock.results.at(-1).value.buffer);
-    expect((await logs.read(run)).entries).toEqual(entries);
-  }
-});
-
 test("still offers the other logs for deletion after one deletion has failed", async () => {
   const disk = createMemoryDisk();
   const logs = new EntryLogs(disk, { ...parseBookieSettings(), logSizeLimit: 100 });

@@ -1,4 +1,4 @@
-import { BLOCK_BYTES, type Disk } from "@pulsewire/runtime";
+import type { Disk } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import { NO_OWNER } from "../file-owner.ts";
 import {
@@ -63,8 +63,6 @@ export class EntryLogs {
   #nextLogId: number;
   #buffer: Uint8Array = new Uint8Array(0);
   #view: DataView = new DataView(this.#buffer.buffer);
-  /** The index of the first buffered byte. It has the same place within a block as in the file, as `Disk.allocate` asks. */
-  #start = 0;
   #buffered = 0;
 
   constructor(disk: Disk, settings: BookieSettings, firstLogId = 1, owner: number = NO_OWNER) {
@@ -161,7 +159,7 @@ export class EntryLogs {
         if (this.#buffered + length > BUFFER_BYTES) await this.#flushWhileSyncing();
         const log = this.#logWithRoom() ?? (await this.#nextLog());
         const offset = log.file.sizeBytes + this.#buffered;
-        this.#put(entry, length, offset);
+        this.#put(entry, length);
         log.ledgers.set(entry.ledgerId, (log.ledgers.get(entry.ledgerId) ?? 0) + length);
         runs.add(entry.ledgerId, entry.entryId, log.logId, offset, length);
       }
@@ -377,23 +375,21 @@ export class EntryLogs {
     await log.file.close().catch(() => undefined);
   }
 
-  #put(entry: LedgerEntry, length: number, offset: number): void {
-    if (this.#buffered === 0) this.#start = offset % BLOCK_BYTES;
-    const at = this.#start + this.#buffered;
-    if (at + length > this.#buffer.length) {
-      const lengthBytes = Math.max(at + length, Math.min(4 * (at + length), BUFFER_BYTES + BLOCK_BYTES));
-      const larger = this.#disk.allocate?.(lengthBytes) ?? new Uint8Array(lengthBytes);
-      larger.set(this.#buffer.subarray(0, at));
+  #put(entry: LedgerEntry, length: number): void {
+    const needed = this.#buffered + length;
+    if (needed > this.#buffer.length) {
+      const larger = new Uint8Array(Math.max(needed, Math.min(4 * needed, BUFFER_BYTES)));
+      larger.set(this.#buffer.subarray(0, this.#buffered));
       this.#buffer = larger;
-      this.#view = new DataView(larger.buffer, larger.byteOffset);
+      this.#view = new DataView(larger.buffer);
     }
-    writeEntry(this.#buffer, this.#view, at, entry);
+    writeEntry(this.#buffer, this.#view, this.#buffered, entry);
     this.#buffered += length;
   }
 
   async #flush(): Promise<void> {
     if (this.#buffered === 0) return;
-    await this.#current?.file.append(this.#buffer.subarray(this.#start, this.#start + this.#buffered));
+    await this.#current?.file.append(this.#buffer.subarray(0, this.#buffered));
     this.#buffered = 0;
   }
 
