@@ -98,9 +98,11 @@ export class KeptProducer {
   }
 
   /**
-   * Registers the resting partitions that the topic still has. Some brokers would create any other one, which no consumer reads.
-   * If no partition is registered, waits for the first answer, because the topic may now refuse the schema of this producer
-   * where it would accept that of a new one.
+   * Counts the topic's partitions, and registers the resting ones that still exist. Some brokers would create a deleted
+   * partition again, and no consumer would read it.
+   *
+   * If no partition is registered, waits for the broker's first answer. The topic may have another schema now, which only
+   * a new producer can negotiate.
    */
   async #wake(producer: TopicProducer): Promise<void> {
     await producer.whenCurrent();
