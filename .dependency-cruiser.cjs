@@ -48,8 +48,9 @@ module.exports = {
       name: "the-engine-is-closed",
       comment: "Only the engine knows loans and their stages. Use the verbs of engine/way-in.ts.",
       severity: "error",
-      from: { pathNot: `${consuming}/engine/` },
-      to: { path: `${consuming}/engine/`, pathNot: "/(way-in|consumer-core|awaiting-calls)\\.ts$" },
+      // `consumer-engine.ts` composes the engine.
+      from: { pathNot: `${consuming}/(engine/|consumer-engine\\.ts$)` },
+      to: { path: `${consuming}/engine/`, pathNot: "/(way-in|awaiting-calls)\\.ts$" },
     },
     {
       name: "ways-in-only-translate",

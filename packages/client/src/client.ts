@@ -1,4 +1,4 @@
-import { type ClientRuntime, keepUnwrapped } from "@pulsewire/runtime";
+import { type ClientRuntime, keepUnwrapped, shareIdentity } from "@pulsewire/runtime";
 import { getPartitionsForTopic } from "./calls/partitions.ts";
 import { createProducer, send } from "./calls/producers.ts";
 import { createReader } from "./calls/readers.ts";
@@ -32,6 +32,7 @@ import type { Transaction, TransactionOptions } from "./transactions/transaction
 export class FullClient implements AsyncDisposable {
   static {
     keepUnwrapped(FullClient);
+    shareIdentity(FullClient, "FullClient");
   }
 
   readonly #core: ClientCore;

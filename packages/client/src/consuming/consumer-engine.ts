@@ -1,21 +1,32 @@
-import { warnAloud } from "@pulsewire/runtime";
+import { type AckObserver, type UnsettledMessage, warnAloud } from "@pulsewire/runtime";
 import type { BeginTransaction } from "../coordinators/coordinated-transaction.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
+import type { BlockedKey } from "../observability/blocked-key.ts";
 import { LASTING_MS } from "../observability/stalls.ts";
-import { ConsumerCore, type ConsumerCoreParts } from "./engine/consumer-core.ts";
+import { ConsumerAcknowledger, type Target } from "./engine/consumer-acknowledger.ts";
+import { Handlers, type HandlersParts } from "./engine/handlers.ts";
+import type { MessageParts } from "./engine/loans.ts";
+import { MessageStates, statesIn } from "./engine/message-states.ts";
 import { type Handler, runHandler, startListener } from "./handling/handler-work.ts";
 import type { Consumer } from "./options/consumer.ts";
 import { type RunBatchesOptions, resolveRunOptions } from "./options/run-options.ts";
+import type { MessageSink } from "./partition/entries/received-message.ts";
+import type { PartitionConsumer } from "./partition/partition-consumer.ts";
 import { LetterProducers, type OpenLetterProducer } from "./subscription/letters/letter-producers.ts";
 import { Letters } from "./subscription/letters/letters.ts";
+import type { PartitionQueue } from "./subscription/partition-queue.ts";
 import type { ConsumerPartitions } from "./subscription/topics/consumer-partitions.ts";
 
 /** What a consumer gives its engine. */
-export interface EngineParts extends Omit<ConsumerCoreParts, "letters" | "beginTransaction" | "partitions" | "onIdle"> {
+export interface EngineParts
+  extends Omit<HandlersParts, "beginTransaction" | "onIdle">,
+    Omit<MessageParts, "engine" | "letters"> {
   readonly consumer: Consumer<unknown>;
   readonly consumerName: string;
   readonly source: ConsumerPartitions;
+  /** Returns the partition of a message. Throws a `PulsarError`, which names `call`, if the consumer has none for it. */
+  ownerOf(target: Target, call: string): PartitionConsumer;
   isLive(): boolean;
   /** Throws the error with which the broker has ended the consumer, if it has. */
   throwIfFailed(): void;
@@ -34,25 +45,29 @@ export type CreateEngine = (parts: EngineParts) => ConsumerEngine;
  * The optional layer of a consumer: handlers, acknowledgements, retries, letters and transactions. A view only takes
  * messages from the receiver queue, and has none.
  */
-export class ConsumerEngine extends ConsumerCore {
+export class ConsumerEngine {
+  readonly handlers: Handlers;
+  readonly acknowledger: ConsumerAcknowledger;
   /** The retry and dead-letter topics. The consumer closes their producers when it is closed. */
   readonly letters: Letters;
   readonly #parts: EngineParts;
+  readonly #messageParts: MessageParts;
+  readonly #observer: AckObserver | undefined;
   readonly #beginTransaction: BeginTransaction | undefined;
 
   constructor(parts: EngineParts, { openLetterProducer, beginTransaction }: ClientCalls) {
-    const { context, options, source } = parts;
+    const { context, options, source, hooks, inbox, ownerOf } = parts;
     const producers = new LetterProducers(openLetterProducer, options.schema?.info, context);
-    const letters = new Letters(options, producers, parts.consumerName, context);
-    super({
-      letters,
-      beginTransaction,
-      partitions: { [Symbol.iterator]: () => source.withOpening().values() },
-      onIdle: () => source.demand(),
-      ...parts,
-    });
-    this.letters = letters;
+    this.letters = new Letters(options, producers, parts.consumerName, context);
+    this.handlers = new Handlers({ beginTransaction, onIdle: () => source.demand(), ...parts });
+    const statesOf = (target: Target, call: string): MessageStates => statesIn(ownerOf(target, call));
+    const isWaiting = (): boolean => (this.handlers.isReceiving ? inbox.waiting > 0 : this.handlers.running === 0);
+    const observer = context.testObserver.observeAcks(isWaiting);
+    this.#observer = observer;
+    inbox.observer = observer;
+    this.acknowledger = new ConsumerAcknowledger({ options, hooks, observer, pace: context.pace, statesOf });
     this.#parts = parts;
+    this.#messageParts = { engine: this.handlers, letters: this.letters, ...parts };
     this.#beginTransaction = beginTransaction;
     startListener(this.handlers, parts.consumer, options, context.warnings);
   }
@@ -119,6 +134,57 @@ export class ConsumerEngine extends ConsumerCore {
         `${this.#parts.options.subscription}: closing the consumer although ${this.unsettled} messages are not finished`,
       );
     }
+  }
+
+  listUnsettled(): UnsettledMessage[] {
+    const messages = this.#states().flatMap((states) => states.listUnsettled());
+    return this.#observer?.markForgotten(messages) ?? messages;
+  }
+
+  /** The number of messages that the application has received but not settled. */
+  get unsettled(): number {
+    return this.#states().reduce((sum, { unsettled }) => sum + unsettled, 0);
+  }
+
+  /** The number of messages that wait for a worker, such as that of an RxJS operator. */
+  get waiting(): number {
+    return this.#states().reduce((sum, { waiting }) => sum + waiting, 0);
+  }
+
+  get isForwarding(): boolean {
+    return this.#states().some(({ isForwarding }) => isForwarding);
+  }
+
+  /** Returns whether a letter is on its way, or a call outside `except` has yet to settle its message. */
+  isWorking(except: ReadonlySet<object>): boolean {
+    return this.handlers.hasAttempt((attempt) => attempt.isUnfinished && !except.has(attempt)) || this.isForwarding;
+  }
+
+  /** Returns the receiver of the messages of a new partition. */
+  messagesOf(queue: PartitionQueue): MessageSink {
+    return new MessageStates(queue, this.#messageParts);
+  }
+
+  blockedKeys(): BlockedKey[] {
+    return this.#states().flatMap(({ watch }) => watch.blockedKeys());
+  }
+
+  redeliverUnacknowledged(): void {
+    for (const states of this.#states()) states.redeliverUnacknowledged();
+  }
+
+  onDraining(): void {
+    this.onClosing();
+    this.handlers.onDraining();
+  }
+
+  /** Called before the consumer ends the receives that wait. */
+  onClosing(): void {
+    this.#observer?.onClosing();
+  }
+
+  #states(): MessageStates[] {
+    return Array.from(this.#parts.source.withOpening().values(), statesIn);
   }
 }
 

@@ -75,6 +75,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     keepUnwrapped(SubscriptionConsumer);
   }
 
+  readonly kind = "consumer";
   readonly subscription: string;
   readonly handlers: ConsumerEngine["handlers"] | undefined;
   readonly loops: Loops;

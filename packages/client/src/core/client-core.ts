@@ -270,7 +270,7 @@ export class ClientCore {
   #needed(): Opened[] {
     return [...this.#open].filter((open) => {
       const purpose = this.#helpers.get(open);
-      return purpose === undefined || (purpose === "send" && !(open as TopicProducer).isIdle);
+      return purpose === undefined || (purpose === "send" && open.kind === "producer" && !open.isIdle);
     });
   }
 
@@ -316,11 +316,11 @@ export class ClientCore {
   }
 
   #consumers(): SubscriptionConsumer[] {
-    return [...this.#listening, ...this.#open].filter((open) => "shutDown" in open);
+    return [...this.#listening, ...this.#open].filter((open) => open.kind === "consumer");
   }
 
   #producers(): TopicProducer[] {
-    return [...this.#open].filter((open) => "sendWith" in open);
+    return [...this.#open].filter((open) => open.kind === "producer");
   }
 
   readonly onListening = (consumer: SubscriptionConsumer, opened: Promise<void>): void => {

@@ -38,6 +38,7 @@ export class TopicProducer implements Producer<unknown> {
     keepUnwrapped(TopicProducer);
   }
 
+  readonly kind = "producer";
   readonly topic: string;
   /** Set under `explore`, once the application has this object. */
   observer: CallObserver | undefined;

@@ -5,6 +5,7 @@ import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { StreamHost, StreamLink } from "../consuming/options/stream-link.ts";
 import type { ClientHealth } from "../core/client-health.ts";
 import { AlreadyClosedError, InvalidConfigurationError } from "../errors/errors.ts";
+import { isOwnClient } from "../kit/own-client.ts";
 import type { Message } from "../messages/message.ts";
 import { checkOptions, describe, wholeNumber } from "../options/check-options.ts";
 import { type Warnings, withoutClient } from "../options/warnings.ts";
@@ -79,7 +80,7 @@ export function messages$<T>(
       health(): ClientHealth;
       subscribe(options: unknown, link?: StreamLink): Promise<Source<T>>;
     };
-    const isReal = "statusFeed" in source;
+    const isReal = isOwnClient(source);
     ((isReal && client.warnings) || withoutClient).anyOf(
       rest.slice(1),
       `messages$ ignores its fourth argument; ${USAGE}`,

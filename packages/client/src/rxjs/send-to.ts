@@ -3,6 +3,7 @@ import { isObservable, Observable, type OperatorFunction, type Subscriber, type 
 import type { HeldSends } from "../context/pending-sends.ts";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { Changes } from "../kit/changes.ts";
+import { isOwnClient } from "../kit/own-client.ts";
 import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { type BareMessage, type ProducerMessage, snapshotOfMessage } from "../messages/producer-message.ts";
@@ -63,7 +64,7 @@ export function sendTo<T>(
   ...surplus: unknown[]
 ): OperatorFunction<Sendable<T>, MessageId> {
   if (typeof producer?.send !== "function") throw notAProducer();
-  if ("statusFeed" in producer) return () => throwError(notAProducer);
+  if (isOwnClient(producer)) return () => throwError(notAProducer);
   const text = "sendTo ignores its third argument; map each value to a message such as { value, key } before it";
   ((producer as Throttling).warnings ?? withoutClient).anyOf(surplus, text);
   checkOptions("sendTo", options, { maxInFlight: true, maxBuffered: true });

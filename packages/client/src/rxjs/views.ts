@@ -7,6 +7,7 @@ import type { ConnectionStatus } from "../connection/connection-status.ts";
 import type { StreamLink } from "../consuming/options/stream-link.ts";
 import type { ClientCore } from "../core/client-core.ts";
 import { AlreadyClosedError, InvalidConfigurationError, toPulsarError } from "../errors/errors.ts";
+import { isOwnClient } from "../kit/own-client.ts";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { checkObject, optionalFunction } from "../options/check-options.ts";
@@ -211,8 +212,9 @@ async function outlasting<S>(client: Client, signal: AbortSignal, open: () => Pr
 }
 
 function clientOf(name: string, client: unknown, options: unknown, surplus: readonly unknown[]): Client {
-  const own = coreOf(client) ?? (client as Client);
-  if (!("statusFeed" in Object(own))) throw notAClient(name, client);
+  const core = coreOf(client);
+  if (core === undefined && !isOwnClient(client)) throw notAClient(name, client);
+  const own = core ?? (client as Client);
   checkObject(options, `${name} needs options such as { topic }`);
   const call = name === "status$" ? "status$(client)" : `${name}(client, options)`;
   own.warnings.anyOf(surplus, `${call} ignores further arguments; write ${call}.subscribe(listener)`);

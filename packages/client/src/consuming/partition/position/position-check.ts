@@ -33,6 +33,7 @@ export type Answer =
 
 /** Asks about the position at which a consumer returns. */
 export interface ReturnQuestion {
+  readonly jumps?: undefined;
   readonly start: StartPosition;
   readonly witness: Witness;
   /** What a reader's own subscription has shown. That is usually enough. */
@@ -74,7 +75,7 @@ export async function checkPosition(
 ): Promise<Answer> {
   const check = new Check(scope, connection);
   try {
-    return await ("jumps" in question ? check.ofJumps(question) : check.ofReturn(question));
+    return await (question.jumps === undefined ? check.ofReturn(question) : check.ofJumps(question));
   } catch (thrown) {
     const error = toPulsarError(thrown);
     // A durable consumer asks before it subscribes. Other consumers have lost their subscription with the topic.

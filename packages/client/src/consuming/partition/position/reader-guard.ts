@@ -229,7 +229,7 @@ export class ReaderGuard {
     const answer = await checkPosition(this.#scope, connection, { start, witness, own, hasWatched });
     wire.throwIfClosedMeanwhile(connection);
     if (jumps?.isEnded) throw connectionLost(`${topic}: the consumer has moved`);
-    if ("witness" in answer) place.onWitness(answer.witness);
+    if ((answer.kind === "same" || answer.kind === "removed") && answer.witness) place.onWitness(answer.witness);
     const gap = this.#react(answer);
     if (jumps?.isEnded && answer.kind === "unknown") throw connectionLost(`${topic}: the table view subscribes again`);
     if (gap !== undefined) sink.onGap(gap);
