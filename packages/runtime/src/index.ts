@@ -42,6 +42,7 @@ export { sharedRuntime, shareRuntime } from "./kit/shared-runtimes.ts";
 export { SlowTransfer } from "./kit/slow-transfer.ts";
 export { soonTimer } from "./kit/soon-timer.ts";
 export { TimeLimit } from "./kit/time-limit.ts";
+export { Timeout } from "./kit/timeout.ts";
 export { CloseCode, closeStatus, ViolationError } from "./kit/violation.ts";
 export { PIECE_BYTES, takesPieces, writeInPieces } from "./kit/write-in-pieces.ts";
 export { ManualClock, type ManualClockOptions } from "./memory/manual-clock.ts";

@@ -5,6 +5,7 @@ import {
   dropsTls,
   fromAnyBase64,
   NetworkError,
+  Timeout,
 } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, toPulsarError } from "../errors/errors.ts";
 import { checkSecretOptions, duration, optionalText, text } from "../options/check-options.ts";
@@ -186,11 +187,8 @@ class TokenIssuer {
     if (token === undefined || challenged || nowMs >= token.expiresMs) return asking;
     // If this attempt fails, the next one starts after half of the remaining lifetime.
     token.renewMs = (nowMs + token.expiresMs) / 2;
-    return new Promise((resolve) => {
-      const keep = (): void => resolve(runtime.clock.monotonicMs() < token.expiresMs ? token.value : asking);
-      const timer = runtime.clock.setTimer(RENEWAL_WAIT_MS, keep);
-      void asking.then(resolve, keep).then(() => timer.cancel());
-    });
+    const keep = (): string | Promise<string> => (runtime.clock.monotonicMs() < token.expiresMs ? token.value : asking);
+    return new Timeout(runtime.clock, RENEWAL_WAIT_MS, keep).run(() => asking.catch(keep));
   }
 
   /** Joins the request in progress, or starts one. Asks again if the client that started the request closes. */

@@ -1,4 +1,4 @@
-import { Backoff, type Clock, type Deferred, deferred, type Random } from "@pulsewire/runtime";
+import { Backoff, type Clock, type Deferred, deferred, type Random, Timeout } from "@pulsewire/runtime";
 import { type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { hedged } from "./hedged.ts";
 
@@ -92,10 +92,9 @@ export class Dialer {
   }
 
   async #awaitTurn(): Promise<void> {
-    this.#turn = deferred();
-    const timer = this.#clock.setTimer(this.waitMs, this.#turn.resolve, { keepAlive: true });
-    await this.#turn.promise;
-    timer.cancel();
+    const turn = deferred<void>();
+    this.#turn = turn;
+    await new Timeout(this.#clock, this.waitMs, () => undefined, { keepAlive: true }).run(() => turn.promise);
   }
 
   async #run<T>(attempt: Attempt<T>, discard: ((surplus: T) => void) | undefined): Promise<T> {

@@ -1,4 +1,4 @@
-import { type Clock, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { type Clock, deferred, Timeout, type Timer } from "@pulsewire/runtime";
 import { CLOSING_MS } from "../connection/connection-pool.ts";
 
 /** Time in ms for which a drain waits for code that may be idle, or that may await this very drain. */
@@ -7,14 +7,9 @@ export const IDLE_MS = 2000;
 export const STALLED_MS = 3000;
 
 /** Resolves with whether a promise has resolved within a time. Keeps the process alive. */
-export async function within(clock: Clock, timeoutMs: number, promise: Promise<unknown>): Promise<boolean> {
-  const late = deferred<boolean>();
-  const timer = new TimeLimit(clock, timeoutMs, () => late.resolve(false), { keepAlive: true }).start();
-  try {
-    return await Promise.race([promise.then(() => true), late.promise]);
-  } finally {
-    timer.cancel();
-  }
+export function within(clock: Clock, timeoutMs: number, promise: Promise<unknown>): Promise<boolean> {
+  const timeout = new Timeout(clock, timeoutMs, () => false, { skipsStalls: true, keepAlive: true });
+  return timeout.run(() => promise.then(() => true));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { type Clock, TimeLimit } from "@pulsewire/runtime";
+import { type Clock, Timeout } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
 
 /**
@@ -23,24 +23,18 @@ export class Waits {
    * Resolves with the result of a promise. Rejects with the error from `late` after `timeoutMs`. Also rejects when the
    * client is closed.
    */
-  bounded<T>(asked: Promise<T>, timeoutMs: number, late: () => PulsarError): Promise<T> {
-    return new Promise<T>((resolve, reject) => {
-      const timer = new TimeLimit(this.#clock, timeoutMs, () => fail(late())).start();
-      const over = (): void => {
-        timer.cancel();
-        this.#waiting.delete(fail);
-      };
-      const fail = (error: unknown): void => {
-        over();
-        reject(error);
-      };
-      this.#waiting.add(fail);
-      asked.then((value) => {
-        over();
-        resolve(value);
-      }, fail);
-      if (this.#ended !== undefined) fail(this.#ended);
-    });
+  async bounded<T>(asked: Promise<T>, timeoutMs: number, late: () => PulsarError): Promise<T> {
+    const onLate = (): never => {
+      throw late();
+    };
+    const timeout = new Timeout(this.#clock, timeoutMs, onLate, { skipsStalls: true });
+    const over = this.onEnd((error) => timeout.fail(error));
+    if (this.#ended !== undefined) timeout.fail(this.#ended);
+    try {
+      return await timeout.run(() => asked);
+    } finally {
+      over();
+    }
   }
 
   /**

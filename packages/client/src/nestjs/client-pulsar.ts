@@ -6,7 +6,7 @@ import {
   type ReadPacket,
   type WritePacket,
 } from "@nestjs/microservices";
-import { deferred, isBytes, randomUuid, TimeLimit } from "@pulsewire/runtime";
+import { deferred, isBytes, randomUuid, TimeLimit, Timeout } from "@pulsewire/runtime";
 import { lastValueFrom, type Observable } from "rxjs";
 import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, TimeoutError } from "../errors/errors.ts";
 import type { PulsarClient, PulsarError } from "../index.ts";
@@ -92,7 +92,7 @@ export class ClientPulsar extends ClientProxy {
   #replies: Promise<Reader<unknown>> | undefined;
   #closing: Promise<void> | undefined;
   /** The limit of what `close` waits for. Each stored event starts it again. */
-  #closeLimit: TimeLimit | undefined;
+  #closeLimit: Timeout<void> | undefined;
 
   /** Creates the proxy, which connects on first use. Throws `InvalidConfigurationError` for an invalid option. */
   constructor(options: ClientPulsarOptions) {
@@ -143,7 +143,7 @@ export class ClientPulsar extends ClientProxy {
   override emit<TResult = MessageId, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
     const result = super.emit.call(this.#remembering(pattern, data), pattern, data) as Observable<TResult>;
     const ended: Promise<unknown> = lastValueFrom(result)
-      .then(() => void this.#closeLimit?.start())
+      .then(() => void this.#closeLimit?.restart())
       .catch((error: unknown) => this.#connection.report("cannot send an event", error))
       .finally(() => this.#emitting.delete(ended));
     this.#emitting.add(ended);
@@ -359,10 +359,9 @@ export class ClientPulsar extends ClientProxy {
 
   async #within(timeoutMs: number, work: Promise<void>): Promise<void> {
     const { clock } = this.#connection;
-    const late = deferred<void>();
-    this.#closeLimit = clock && new TimeLimit(clock, timeoutMs, late.resolve, { keepAlive: true }).start();
-    await Promise.race([Promise.allSettled([work]), late.promise]);
-    this.#closeLimit?.cancel();
+    const ended = Promise.allSettled([work]);
+    this.#closeLimit = clock && new Timeout(clock, timeoutMs, () => undefined, { skipsStalls: true, keepAlive: true });
+    await (this.#closeLimit?.run(() => ended) ?? ended);
     this.#closeLimit = undefined;
   }
 }

@@ -1,9 +1,10 @@
 import { parseMetadata } from "@pulsewire/protocol";
-import { type Clock, deferred, TimeLimit } from "@pulsewire/runtime";
+import { type Clock, deferred } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import { compareEntries } from "../consuming/partition/entries/places.ts";
 import type { EntryPosition } from "../consuming/partition/wire/entry-consumer.ts";
 import { ALL_TYPES, RawSubscription } from "../consuming/partition/wire/raw-subscription.ts";
+import { within } from "../context/deadline.ts";
 import { type PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
 
 /** Options of `RemoteCluster.scan`. */
@@ -114,9 +115,7 @@ export class EntryScan<T> {
   async #arrived(clock: Clock): Promise<void> {
     if (this.#positions.length > 0 || this.#failure !== undefined) return;
     this.#arrival = deferred();
-    const timer = new TimeLimit(clock, QUIET_MS, () => this.#arrival.resolve(), { keepAlive: true }).start();
-    await this.#arrival.promise;
-    timer.cancel();
+    await within(clock, QUIET_MS, this.#arrival.promise);
   }
 
   #take(raw: RawSubscription): T[] {

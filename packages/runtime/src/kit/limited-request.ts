@@ -1,7 +1,6 @@
 import type { Clock } from "../clock.ts";
 import { type FetchOptions, NetworkError } from "../network.ts";
-import { deferred } from "./deferred.ts";
-import { TimeLimit } from "./time-limit.ts";
+import { Timeout } from "./timeout.ts";
 
 /** Default time limit of an HTTP request, in ms. */
 export const REQUEST_TIMEOUT_MS = 30_000;
@@ -20,25 +19,21 @@ export async function limitedRequest(
   exchange: (signal: AbortSignal) => Promise<Response>,
   route: string = request.url,
 ): Promise<Response> {
+  const aborted = (): NetworkError => new NetworkError("Aborted", `the request to ${route} was aborted`);
+  if (request.signal.aborted) throw aborted();
   const controller = new AbortController();
-  const ended = deferred<never>();
-  const end = (error: NetworkError): void => {
-    ended.reject(error);
-    controller.abort(error);
+  const late = (): never => {
+    throw new NetworkError("ConnectTimeout", `${route} did not respond within ${timeoutMs} ms`);
   };
-  const onAbort = (): void => end(new NetworkError("Aborted", `the request to ${route} was aborted`));
-  if (request.signal.aborted) {
-    onAbort();
-    return ended.promise;
-  }
+  const timeout = new Timeout(clock, timeoutMs, late, {
+    skipsStalls: true,
+    onFailed: (error) => controller.abort(error),
+  });
+  const onAbort = (): void => timeout.fail(aborted());
   request.signal.addEventListener("abort", onAbort);
-  const timer = new TimeLimit(clock, timeoutMs, () =>
-    end(new NetworkError("ConnectTimeout", `${route} did not respond within ${timeoutMs} ms`)),
-  ).start();
   try {
-    return await Promise.race([ended.promise, exchange(controller.signal)]);
+    return await timeout.run(() => exchange(controller.signal));
   } finally {
-    timer.cancel();
     request.signal.removeEventListener("abort", onAbort);
   }
 }

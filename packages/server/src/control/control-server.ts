@@ -1,4 +1,4 @@
-import type { Listener, Network } from "@pulsewire/runtime";
+import { type Listener, type Network, Timeout } from "@pulsewire/runtime";
 import type { HttpHandler } from "../cluster/options/cluster-options.ts";
 import type { ClusterControl, RunningCluster } from "../cluster/running-cluster.ts";
 import { authenticatedClient } from "../listeners/http-authentication.ts";
@@ -87,7 +87,7 @@ export class ControlServer implements ClusterControl {
         // Labs have clusters of their own, so they never close this port.
         const isAwaited = pathname === "/control/wait" || pathname.startsWith("/control/labs/");
         if (request.method === "GET" || isAwaited) return answer;
-        return Promise.race([answer, unfinished(time)]);
+        return new Timeout(time.baseClock, ANSWER_MS, unfinished).run(() => answer);
       },
     );
   }
@@ -99,10 +99,8 @@ export class ControlServer implements ClusterControl {
   }
 }
 
-/** Resolves with the response to a request that takes too long. */
-function unfinished({ baseClock }: ClusterTime): Promise<Response> {
-  return new Promise((resolve) => {
-    const body = { reason: "The request continues. Use the control port to wait for its result" };
-    baseClock.setTimer(ANSWER_MS, () => resolve(Response.json(body, { status: 202 })));
-  });
+/** Returns the response to a request that takes too long. */
+function unfinished(): Response {
+  const body = { reason: "The request continues. Use the control port to wait for its result" };
+  return Response.json(body, { status: 202 });
 }

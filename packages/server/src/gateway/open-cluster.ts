@@ -1,5 +1,5 @@
 import { CommandType, createFrameDecoder, encodeFrame, ServerError } from "@pulsewire/protocol";
-import { type Clock, deferred, type Network } from "@pulsewire/runtime";
+import { type Clock, deferred, type Network, Timeout } from "@pulsewire/runtime";
 import type { BrokerAddress } from "./broker-address.ts";
 
 const ANSWER_MS = 10_000;
@@ -18,7 +18,6 @@ export async function isOpenCluster(
 async function acceptsAnyone(network: Network, clock: Clock, broker: BrokerAddress): Promise<boolean> {
   const channel = await network.connect(broker);
   const verdict = deferred<boolean>();
-  const timer = clock.setTimer(ANSWER_MS, () => verdict.reject(new Error(`no answer within ${ANSWER_MS} ms`)));
   const frames = createFrameDecoder({
     onFrame({ type, body }) {
       if (type === CommandType.ERROR && body.error !== ServerError.AuthenticationError)
@@ -39,10 +38,12 @@ async function acceptsAnyone(network: Network, clock: Clock, broker: BrokerAddre
   });
   const body = { clientVersion: "Pulsewire gateway", protocolVersion: 19, authMethodName: "none" };
   channel.write(encodeFrame({ type: CommandType.CONNECT, body }));
+  const timeout = new Timeout(clock, ANSWER_MS, () => {
+    throw new Error(`no answer within ${ANSWER_MS} ms`);
+  });
   try {
-    return await verdict.promise;
+    return await timeout.run(() => verdict.promise);
   } finally {
-    timer.cancel();
     channel.destroy();
   }
 }

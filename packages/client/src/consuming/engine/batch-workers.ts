@@ -1,4 +1,4 @@
-import { deferred, type Timer } from "@pulsewire/runtime";
+import { Timeout, type Timer } from "@pulsewire/runtime";
 import type { Changes } from "../../kit/changes.ts";
 import { orderKeyOf } from "../../messages/message.ts";
 import { negativeAckDelayMs } from "../options/redelivery-backoff.ts";
@@ -193,25 +193,23 @@ export class BatchWorkers extends Scheduler<BatchWork> {
   async #call(batch: Batch, call: BatchCall): Promise<Thrown | undefined> {
     const first = call.attempts[0] as LoanAttempt;
     const { limitMs } = first;
-    const late = deferred<never>();
-    let isExpired = false;
-    const onLate = (): void => {
-      const error = first.timeoutError(limitMs as number);
-      isExpired = true;
-      late.reject(error);
-      first.abort(error);
+    const { clock } = this.parts.context.runtime;
+    const late = (): never => {
+      throw first.timeoutError(limitMs as number);
     };
-    const timer = limitMs === undefined ? undefined : this.parts.context.runtime.clock.setTimer(limitMs, onLate);
-    if (timer !== undefined) call.watchSignal();
+    const onFailed = (error: unknown): void => first.abort(error);
+    const timeout = limitMs === undefined ? undefined : new Timeout(clock, limitMs, late, { onFailed });
+    if (timeout !== undefined) call.watchSignal();
     batch.call = call.attempts;
     this.slowCalls.onStarted();
     let result: unknown;
     try {
       // A late call is awaited again, which would repeat a lazy query.
       result = Promise.resolve(this.#callNow(call));
-      await (timer === undefined ? result : Promise.race([result, late.promise]));
+      await (timeout?.race(result) ?? result);
       return undefined;
     } catch (error) {
+      const isExpired = timeout?.isExpired === true;
       const isAlone = call.attempts.length === 1;
       if (!isAlone) call.hideValues();
       if (!isExpired || batch.awaitsClose || first.awaitsTransaction) return { error, isExpired, isAlone };
@@ -221,7 +219,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       const hasSucceeded = !isAlone && (await returned) && !call.mayHaveGivenUp;
       return hasSucceeded ? undefined : { error, isExpired, isAlone };
     } finally {
-      timer?.cancel();
+      timeout?.cancel();
       batch.call = undefined;
       this.slowCalls.onEnded(first);
     }

@@ -1,4 +1,4 @@
-import { deferred, type Timer } from "@pulsewire/runtime";
+import { Timeout, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 
@@ -85,20 +85,16 @@ export class LateCalls {
 
   /** Resolves with whether a call has returned without an error, but with false after `waitMs`. */
   add(result: unknown, waitMs: number = LATE_MS_MAX): Promise<boolean> {
-    const ended = deferred<boolean>();
-    const stopWaiting = (hasReturned: boolean): void => {
-      timer.cancel();
-      this.#expected.delete(ended.promise);
-      ended.resolve(hasReturned);
-    };
-    const timer = this.#context.runtime.clock.setTimer(waitMs, () => stopWaiting(false));
-    this.count++;
-    this.#expected.add(ended.promise);
-    void Promise.allSettled([result]).then(([{ status }]) => {
-      this.count--;
-      stopWaiting(status === "fulfilled");
-    });
-    return ended.promise;
+    const ended: Promise<boolean> = new Timeout(this.#context.runtime.clock, waitMs, () => false)
+      .run(async () => {
+        this.count++;
+        const [{ status }] = await Promise.allSettled([result]);
+        this.count--;
+        return status === "fulfilled";
+      })
+      .finally(() => this.#expected.delete(ended));
+    this.#expected.add(ended);
+    return ended;
   }
 
   /** Waits for the calls that are still expected to end. Resolves with whether none is left. */

@@ -1,4 +1,4 @@
-import type { Clock } from "@pulsewire/runtime";
+import { type Clock, Timeout } from "@pulsewire/runtime";
 import { effectivePolicies } from "../../broker/policies/effective-policies.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
 import type { AdminServer } from "../admin-call.ts";
@@ -44,15 +44,9 @@ export async function topicStats(
  * needed most while something is wrong.
  */
 function lastPublishTime(topic: AdminTopic, clock: Clock): Promise<number> {
-  return new Promise((resolve) => {
-    const timer = clock.setTimer(READ_MS, () => resolve(0));
-    publishTimeOf(topic, topic.ledger.lastConfirmed)
-      .catch(() => 0)
-      .then((publishedMs) => {
-        timer.cancel();
-        resolve(publishedMs);
-      });
-  });
+  return new Timeout(clock, READ_MS, () => 0).run(() =>
+    publishTimeOf(topic, topic.ledger.lastConfirmed).catch(() => 0),
+  );
 }
 
 /** Returns when an entry was published, or 0 if the entry does not exist. */

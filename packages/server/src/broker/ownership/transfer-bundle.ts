@@ -1,6 +1,6 @@
 import type { TopicName } from "@pulsewire/protocol";
 import { ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
+import { deferred, Timeout } from "@pulsewire/runtime";
 import type { BrokerUrls } from "../addresses/broker-urls.ts";
 import { BrokerError } from "../broker-error.ts";
 import type { Bundle } from "./bundle.ts";
@@ -39,13 +39,11 @@ export async function transferBundle(
   bundle: Bundle,
   { from, to, transfers, multiPhase }: TransferBundleOptions,
 ): Promise<void> {
-  const overdue = deferred<never>();
-  const timer = transfers.clock.setTimer(TRANSFER_MS_MAX, () => {
+  const timeout = new Timeout(transfers.clock, TRANSFER_MS_MAX, () => {
     const message = `Namespace bundle ${bundle.name} did not move to ${to.urls.brokerId} in time`;
-    overdue.reject(new BrokerError(ServerError.ServiceNotReady, message));
+    throw new BrokerError(ServerError.ServiceNotReady, message);
   });
-  const inTime = <T>(calls: PendingCalls, step: Promise<T>): Promise<T> =>
-    Promise.race([calls.answerTo(step), overdue.promise]);
+  const inTime = <T>(calls: PendingCalls, step: Promise<T>): Promise<T> => timeout.race(calls.answerTo(step));
   const arrived = deferred<void>();
   const loading: Promise<boolean>[] = [];
   const nextOwnerReady = (topic: TopicName): Promise<boolean> => {
@@ -69,6 +67,6 @@ export async function transferBundle(
   } finally {
     arrived.resolve(undefined);
     await Promise.all(loading);
-    timer.cancel();
+    timeout.cancel();
   }
 }

@@ -1,4 +1,4 @@
-import { TimeLimit } from "@pulsewire/runtime";
+import { Timeout } from "@pulsewire/runtime";
 import { AVAILABLE_BOOKIES_KEY } from "../../bookkeeper/wire/bookie-registration.ts";
 import type { Incident, ServerLog } from "../../log/server-log.ts";
 import { MetadataError } from "../../metadata/index.ts";
@@ -76,11 +76,6 @@ function waitOf({ nodeId }: BrokerNode): string {
 
 /** Returns whether an answer takes too long. Time in which the broker itself stalls does not count. */
 function isLate({ broker }: BrokerNode, answer: Promise<unknown>): Promise<boolean> {
-  return new Promise((resolve) => {
-    const limit = new TimeLimit(broker.clock, SLOW_MS, () => resolve(true), { recurring: true }).start();
-    void answer.then(() => {
-      limit.cancel();
-      resolve(false);
-    });
-  });
+  const timeout = new Timeout(broker.clock, SLOW_MS, () => true, { skipsStalls: true, recurring: true });
+  return timeout.run(() => answer.then(() => false));
 }

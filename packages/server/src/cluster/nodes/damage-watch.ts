@@ -1,4 +1,4 @@
-import { type Clock, deferred, type NodeId } from "@pulsewire/runtime";
+import { type Clock, type NodeId, Timeout } from "@pulsewire/runtime";
 import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import type { DamageReport } from "../../admin/damage-report.ts";
 import { inspectCopy } from "../../bookkeeper/bookie/inspect-copy.ts";
@@ -106,10 +106,7 @@ export class DamageWatch implements LossPolicy, Inspector, Disposable {
   async report(): Promise<DamageReport | undefined> {
     this.look();
     if (this.#looking !== undefined) {
-      const late = deferred<void>();
-      const timer = this.#parts.clock.setTimer(WAIT_MS, () => late.resolve());
-      await Promise.race([this.#looking, late.promise]);
-      timer.cancel();
+      await new Timeout(this.#parts.clock, WAIT_MS, () => undefined).run(() => this.#looking);
       // If the metadata store fails, the previous result stays.
       if (this.#looking !== undefined) await this.#publish().catch(() => undefined);
     }

@@ -1,5 +1,5 @@
 import { type Command, encodeFrame, type Int64, ServerError } from "@pulsewire/protocol";
-import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, Timeout } from "@pulsewire/runtime";
 import { Refusal } from "./refusal.ts";
 
 const FIRST_ID = 2 ** 52;
@@ -41,13 +41,12 @@ export class OwnRequests {
     const answer = deferred<Command>();
     const id = this.tell(command);
     this.#waiting.set(id, answer);
-    const timer = this.#clock.setTimer(ANSWER_MS, () =>
-      answer.reject(new Refusal(`the broker has not answered within ${ANSWER_MS} ms`, ServerError.ServiceNotReady)),
-    );
+    const timeout = new Timeout(this.#clock, ANSWER_MS, () => {
+      throw new Refusal(`the broker has not answered within ${ANSWER_MS} ms`, ServerError.ServiceNotReady);
+    });
     try {
-      return await answer.promise;
+      return await timeout.run(() => answer.promise);
     } finally {
-      timer.cancel();
       this.#waiting.delete(id);
     }
   }

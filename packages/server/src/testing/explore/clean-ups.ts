@@ -1,4 +1,4 @@
-import { type Clock, deferred } from "@pulsewire/runtime";
+import { type Clock, Timeout } from "@pulsewire/runtime";
 import { HangError, HOOK_ADVICE } from "./watchdog.ts";
 
 /** Functions that release what a run or a process holds. */
@@ -53,14 +53,10 @@ export class CleanUps {
   }
 
   async #limited(cleanUp: () => unknown): Promise<void> {
-    const late = deferred<never>();
     const text = `A function of onEnd or onExit did not end within ${this.#timeoutMs} ms (timeoutMs).`;
-    const onLate = (): void => late.reject(new HangError(text, HOOK_ADVICE));
-    const timer = this.#real.setTimer(this.#timeoutMs, onLate, { keepAlive: true });
-    try {
-      await Promise.race([cleanUp(), late.promise]);
-    } finally {
-      timer.cancel();
-    }
+    const late = (): never => {
+      throw new HangError(text, HOOK_ADVICE);
+    };
+    await new Timeout(this.#real, this.#timeoutMs, late, { keepAlive: true }).run(cleanUp);
   }
 }

@@ -1,5 +1,5 @@
 import { TopicName } from "@pulsewire/protocol";
-import { createSeededRandom, deferred, type ServerRuntime } from "@pulsewire/runtime";
+import { createSeededRandom, deferred, type ServerRuntime, Timeout } from "@pulsewire/runtime";
 import type { AdminTopic } from "../../admin/admin-context.ts";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import { observeTraffic, platformRuntime } from "../platform.ts";
@@ -243,7 +243,7 @@ export class Run {
     this.#work.close();
     // Let a client whose answers are held up give up.
     this.#clock.expect(CLOSING_MS);
-    await Promise.race([this.#clients.close(), new Promise<void>((late) => this.#clock.setTimer(CLOSING_MS, late))]);
+    await new Timeout(this.#clock, CLOSING_MS, () => undefined).run(() => this.#clients.close());
     await t.close();
   }
 

@@ -1,4 +1,4 @@
-import { type Clock, deferred, type Timer } from "@pulsewire/runtime";
+import { type Clock, deferred, Timeout, type Timer } from "@pulsewire/runtime";
 
 /** Time for which clients collect messages and acknowledgements, and a little more. */
 export const COLLECTING_MS: number = 101;
@@ -138,11 +138,10 @@ export class SkippingClock implements Clock {
 
   /** Resolves when nothing runs and no time is left to skip, but after `limitMs` of this clock at the latest. */
   async idle(limitMs: number): Promise<void> {
-    const limit = deferred<void>();
-    const timer = this.setTimer(limitMs, limit.resolve);
-    this.#wake?.();
-    await Promise.race([this.#idle.promise, limit.promise]);
-    timer.cancel();
+    await new Timeout(this, limitMs, () => undefined).run(() => {
+      this.#wake?.();
+      return this.#idle.promise;
+    });
   }
 
   /** Stops time for good. */

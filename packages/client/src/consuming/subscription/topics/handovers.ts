@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, Timeout } from "@pulsewire/runtime";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
 
 /** Maximum time in ms that another consumer waits for the application to finish its messages. */
@@ -41,13 +41,12 @@ export class Handovers {
     // Let the application finish the batches that it has started, because the broker may redeliver only whole ones.
     const states = partition.messages;
     states.drain(true);
-    const late = deferred<"late">();
-    const timer = this.#clock.setTimer(FINISH_MS, () => late.resolve("late"));
+    const timeout = new Timeout(this.#clock, FINISH_MS, () => "late" as const);
     let over: "late" | "closed" | undefined;
     while (over === undefined && (states.unsettled > 0 || states.queued().next().done !== true)) {
-      over = await Promise.race([this.#settled.promise.then(() => undefined), late.promise, this.#closed.promise]);
+      over = await timeout.race(Promise.race([this.#settled.promise.then(() => undefined), this.#closed.promise]));
     }
-    timer.cancel();
+    timeout.cancel();
     if (over === "closed") return false;
     await partition.confirmAcknowledgements();
     this.#leaving.delete(partition);

@@ -1,5 +1,5 @@
 import { parseEntry } from "@pulsewire/protocol";
-import { type Clock, deferred } from "@pulsewire/runtime";
+import { type Clock, deferred, Timeout } from "@pulsewire/runtime";
 import { comparePositions, type ManagedCursor, type Position } from "../../../managed-ledger/index.ts";
 import { sourcePositionOf } from "../../topic/publishing/remote-producer.ts";
 import type { RemoteCluster, RemoteConsumer } from "./remote-cluster.ts";
@@ -100,12 +100,9 @@ class ReplicatedEntries {
 
   async #received(): Promise<void> {
     const { clock, topic } = this.#options;
-    const late = new Error(`${topic}: the other cluster does not deliver its messages`);
-    const timer = clock.setTimer(ROUND_MS, () => this.#round.reject(late));
-    try {
-      await this.#round.promise;
-    } finally {
-      timer.cancel();
-    }
+    const timeout = new Timeout(clock, ROUND_MS, () => {
+      throw new Error(`${topic}: the other cluster does not deliver its messages`);
+    });
+    await timeout.run(() => this.#round.promise);
   }
 }

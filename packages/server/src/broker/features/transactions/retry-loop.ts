@@ -1,5 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
-import { type Clock, deferred, type Timer } from "@pulsewire/runtime";
+import { type Clock, Timeout, type Timer } from "@pulsewire/runtime";
 import { BrokerError } from "../../broker-error.ts";
 
 /** Milliseconds before the second attempt. Each further pause is twice as long, up to the maximum. */
@@ -44,18 +44,14 @@ export class RetryLoop {
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {
-    const late = deferred<void>();
-    const giveUp = (): void => {
-      this.#waiting.delete(timer);
-      late.reject(new BrokerError(ServerError.ServiceNotReady, "The other broker did not answer"));
-    };
-    const timer = this.#clock.setTimer(ATTEMPT_MS_MAX, giveUp);
-    this.#waiting.set(timer, giveUp);
+    const timeout = new Timeout(this.#clock, ATTEMPT_MS_MAX, () => {
+      throw new BrokerError(ServerError.ServiceNotReady, "The other broker did not answer");
+    });
+    this.#waiting.set(timeout, () => timeout.expire());
     try {
-      await Promise.race([work(), late.promise]);
+      await timeout.run(work);
     } finally {
-      timer.cancel();
-      this.#waiting.delete(timer);
+      this.#waiting.delete(timeout);
     }
   }
 
