@@ -1,5 +1,65 @@
 // Pulsar's protocol has no identity for a topic, and brokers silently replace a position that they do not have.
 // `checkPosition` finds out what has become of a position. It only collects evidence: `reactions.ts` says what follows.
+//
+// The check opens temporary subscriptions. One at the earliest position shows the *head*, which is the topic's first
+// ledger. One at the latest position shows the *end*, which is the last entry that the broker has written. In each group
+// below, the first row that applies gives the answer.
+//
+// | observation                                                                       | answer                     |
+// |-----------------------------------------------------------------------------------|----------------------------|
+// | A REQUEST FAILS (`checkPosition`)                                                 |                            |
+// | The topic of a durable subscription is missing.                                   | replaced                   |
+// | The broker refuses the check, or does not show an entry that the check needs.     | unknown                    |
+// | Any other error occurs, such as `ServiceNotReady` or a lost connection.           | none: the call rejects     |
+// |                                                                                   |                            |
+// | THE WITNESS IS AN ENTRY (`#ofEntry`)                                              |                            |
+// | The broker does not report where a reader's own subscription is.                  | same                       |
+// | With `sparesBatch`: the last message has the id and the size of the large batch.  | same                       |
+// | An entry with the witness's id arrives.                                           | see THE ENTRY ARRIVES      |
+// | The broker does not report the head.                                              | same                       |
+// | The witness's ledger is before the head.                                          | see THE WITNESS IS GONE    |
+// | The witness was read, the end's ledger has reached it, and no message is left.    | see THE WITNESS IS GONE    |
+// | The end is before the witness.                                                    | replaced                   |
+// | The witness was never read, and the next entry is in its ledger or none arrives.  | same                       |
+// | The witness was never read, and has `lastAtMs`.                                   | replaced, with `sinceMs`   |
+// | The witness was never read, and a subscription at its id starts in its ledger.    | same                       |
+// | The witness was never read.                                                       | replaced                   |
+// | No entry arrives, even after another wait.                                        | unknown                    |
+// | Another entry arrives in place of the witness.                                    | replaced                   |
+// |                                                                                   |                            |
+// | THE ENTRY ARRIVES (`compareWith`)                                                 |                            |
+// | The entry is damaged.                                                             | same                       |
+// | The witness has a fingerprint, and the entry has another one.                     | replaced                   |
+// | The entry was published after the witness's `lastAtMs`.                           | replaced, with `sinceMs`   |
+// | Otherwise.                                                                        | same                       |
+// |                                                                                   |                            |
+// | THE WITNESS IS GONE (`#gone`, `ofReturn`)                                         |                            |
+// | Not durable: no message is left, and the position is directly after the end.      | same                       |
+// | The witness is a first chunk, and the check of the last chunk answers `replaced`. | replaced                   |
+// | The witness has an unread message.                                                | removed, certain           |
+// | Not durable: no message is left, and the lost end is after the position.          | removed, certain           |
+// | Otherwise.                                                                        | removed, not certain       |
+// |                                                                                   |                            |
+// | THE WITNESS IS THE OPEN LEDGER OF AN EMPTY TOPIC (`#ofEmpty`)                     |                            |
+// | The broker does not report where a subscription is.                               | same                       |
+// | The end is in that ledger, which has a message.                                   | same                       |
+// | No message was read or is stored, and the end is that or a later empty ledger.    | same                       |
+// | That ledger is the head.                                                          | same                       |
+// | That ledger is after the head.                                                    | replaced                   |
+// | With `hasWatched`: the end is not before the head.                                | same                       |
+// | The end is an entry after the witness, in a ledger before the head.               | removed, certain           |
+// | Otherwise.                                                                        | removed, not certain       |
+// |                                                                                   |                            |
+// | THE IDS OF AN ATTACHMENT JUMP (`ofJumps`)                                         |                            |
+// | The broker does not report the subscription as past the start of the first jump.  | same                       |
+// | With `looksBetween`: the subscription is past an entry that exists inside a jump. | removed, certain, skipped  |
+// | The first jump does not start before the head, and the topic has a message.       | same                       |
+// | No message is left, and the first jump starts at the end.                         | same                       |
+// | The message `known` or a lost end is inside the first jump.                       | removed, certain           |
+// | Otherwise.                                                                        | removed, not certain       |
+//
+// A witness "was read" if it has a fingerprint. A reader's own subscription can show the entry, or that it is gone, before
+// the check opens one at the witness. For a table view, `#removed` adds whether a compaction has kept earlier messages.
 
 import { EARLIEST, LATEST } from "@pulsewire/protocol";
 import type { Connection } from "../../../connection/connection.ts";
