@@ -1,7 +1,7 @@
 // Checks the imports between folders, as described in ARCHITECTURE.md.
 const { readdirSync } = require("node:fs");
 const { join } = require("node:path");
-const layers = require("./.build/layers.cjs");
+const layers = require("./scripts/layers.cjs");
 
 const server = "^packages/server/src";
 const jsonApi = `${server}/listeners/json-websocket/`;
@@ -16,7 +16,7 @@ function rulesOf([parent, rows]) {
   const names = rows.map((row) => row.split(" "));
   for (const entry of readdirSync(join(__dirname, parent), { withFileTypes: true })) {
     if (!entry.isDirectory() || names.flat().includes(entry.name)) continue;
-    throw new Error(`${parent}/${entry.name} has no layer; add it to .build/layers.cjs`);
+    throw new Error(`${parent}/${entry.name} has no layer; add it to scripts/layers.cjs`);
   }
   const pathOf = (name) => (name === "." ? `^${parent}/[^/]+$` : `^${parent}/${name}/`);
   return names.flatMap((row, i) =>
@@ -25,7 +25,8 @@ function rulesOf([parent, rows]) {
       if (forbidden.length === 0) return [];
       return {
         name: "imports-go-down",
-        comment: "See .build/layers.cjs. Move what is shared downwards, or let the lower folder declare what it needs.",
+        comment:
+          "See scripts/layers.cjs. Move what is shared downwards, or let the lower folder declare what it needs.",
         severity: "error",
         from: { path: pathOf(name), pathNot: tests },
         to: { path: forbidden.map(pathOf) },
@@ -137,7 +138,7 @@ module.exports = {
     },
     {
       name: "tools-must-not-import-server",
-      comment: "The tools work with any cluster. Their tests that need ours are in test/tools.",
+      comment: "The tools work with any cluster. Their tests that need ours are in test/commands/tools.",
       severity: "error",
       from: { path: tools },
       to: { path: "^(packages/(server|simulator|console)|test)/" },

@@ -22,7 +22,7 @@ for (const name of Object.keys(process.env)) {
 process.env.PULSEWIRE_CONFIG_DIR = join(import.meta.dirname, "node_modules", ".cache", "no-contexts");
 
 /** `npm test` leaves out long tests and saved seeds. `npm run test:long` runs them. */
-const LONG = ["test/hostile/**", "test/simulation/storage/**", "**/*.long.test.ts"];
+const LONG = ["test/failures/hostile/**", "test/simulation/storage/**", "**/*.long.test.ts"];
 
 /** Most code of the quick tests runs too briefly to gain from V8's optimizing compiler. Only Node 20 has the first flag. */
 const BRIEF_RUN_FLAGS = [
@@ -31,7 +31,7 @@ const BRIEF_RUN_FLAGS = [
   "--max-semi-space-size=64",
 ];
 
-const BUNDLED_CLI = ["test/cli/bundled-program.ts"];
+const BUNDLED_CLI = ["test/support/bundled-cli.ts"];
 
 /** Returns the folder for compiled modules. They contain resolved imports, so it changes with the entries of a package. */
 function moduleCache(): string {
@@ -62,10 +62,11 @@ function ownTests(mode: string): TestUserConfig {
     "protocol/**/*.test.ts",
     "packages/*/src/**/*.test.ts",
     "test/releases/*.test.ts",
-    "test/contract/*.test.ts",
-    "test/{cli,harness,manual,scenario,simulation,hostile,protobuf}/**/*.test.ts",
+    "test/{docs,interop/broker-suite}/*.test.ts",
+    "test/{support,scenario,simulation,failures/hostile}/**/*.test.ts",
+    "!test/scenario/contract/versions/*",
   ];
-  const long = ["{protocol,packages,test}/**/*.long.test.ts", "test/{simulation,hostile}/**/*.test.ts"];
+  const long = ["{protocol,packages,test}/**/*.long.test.ts", "test/{simulation,failures/hostile}/**/*.test.ts"];
   return {
     include: mode === "long" ? long : all,
     // A server loads its routes for the first request. Compiling them must not count against the time limit of a call.
@@ -95,20 +96,20 @@ function project(name: string, files: string, test: TestUserConfig = {}): TestPr
 /** The suites that take minutes, or need a browser, other clients or a real broker. `npm run suites` describes them. */
 const SUITES: TestUserConfig = {
   projects: [
-    project("addon", "addon/*"),
-    project("admin", "admin/*"),
-    project("browser", "browser/**/*", { testTimeout: 180_000 }),
-    project("documentation", "documentation/*"),
-    project("examples", "examples/*"),
+    project("addon", "interop/addon/*"),
+    project("admin", "interop/admin/*"),
+    project("browser", "packaging/browser/**/*", { testTimeout: 180_000 }),
+    project("documentation", "docs/site/*"),
+    project("examples", "packaging/examples/*"),
     project("releases", "releases/history/*"),
     project("packaging", "packaging/*"),
-    project("image", "image/*", { maxConcurrency: 2, testTimeout: 90_000 }),
-    project("faults", "faults/*", { maxConcurrency: 6, globalSetup: BUNDLED_CLI }),
-    project("production", "production/*", { testTimeout: 180_000, fileParallelism: false }),
-    project("leaks", "leaks/*", { globalSetup: BUNDLED_CLI }),
+    project("image", "packaging/image/*", { maxConcurrency: 2, testTimeout: 90_000 }),
+    project("faults", "failures/faults/*", { maxConcurrency: 6, globalSetup: BUNDLED_CLI }),
+    project("production", "packaging/production/*", { testTimeout: 180_000, fileParallelism: false }),
+    project("leaks", "failures/leaks/*", { globalSetup: BUNDLED_CLI }),
     project("interop", "interop/*", { globalSetup: BUNDLED_CLI }),
     project("versions", "interop/versions/*"),
-    project("contract", "contract/versions/*", { maxConcurrency: 16, testTimeout: 240_000 }),
+    project("contract", "scenario/contract/versions/*", { maxConcurrency: 16, testTimeout: 240_000 }),
     project("frameworks", "interop/frameworks/*"),
     project("profiles", "interop/profiles/*"),
     project("beside-java", "interop/beside-java/*", { fileParallelism: false }),

@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { bundle, root } from "../bundle.ts";
+import { bundle, root } from "../support/bundle.ts";
 
 /** Bundled programs, as they ship. */
 export interface Bundles {

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startCluster } from "@pulsewire/server";
-import { folderBytes } from "../folder-size.ts";
+import { folderBytes } from "../support/folder-size.ts";
 import { type Figure, OURS } from "./figures.ts";
 
 const COPIES = 3;

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { mkdtemp, open, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { root } from "../bundle.ts";
+import { root } from "../support/bundle.ts";
 
 const WRITE_BYTES = 32 * 1024 * 1024;
 

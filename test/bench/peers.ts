@@ -4,7 +4,7 @@
 // It prints a `PeerLine`, and runs again for each line of its input.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { realPulsarHome } from "../interop/real-broker.ts";
+import { realPulsarHome } from "../support/real-broker.ts";
 import type { Bundles } from "./bundle.ts";
 import { OURS } from "./figures.ts";
 import { type Dialogue, output, startDialogue } from "./program.ts";

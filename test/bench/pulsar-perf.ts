@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { realPulsarHome } from "../interop/real-broker.ts";
+import { realPulsarHome } from "../support/real-broker.ts";
 import { median } from "./figures.ts";
 import { output } from "./program.ts";
 

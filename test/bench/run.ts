@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
 import { resolve } from "node:path";
-import { readArguments, wholeArgument, wrongUsage } from "../run-arguments.ts";
+import { readArguments, wholeArgument, wrongUsage } from "../support/run-arguments.ts";
 import { keepProcessorsAwake } from "./awake.ts";
 import { makeBundles } from "./bundle.ts";
 import type { Context, EverydayOptions, Suite } from "./context.ts";

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { realPulsarHome, startRealBroker } from "../interop/real-broker.ts";
+import { realPulsarHome, startRealBroker } from "../support/real-broker.ts";
 import { serve, TSX } from "./program.ts";
 
 const root = join(import.meta.dirname, "../..");

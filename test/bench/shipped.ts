@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { root } from "../bundle.ts";
+import { root } from "../support/bundle.ts";
 import { serve } from "./program.ts";
 import type { BenchServer } from "./servers.ts";
 
@@ -11,7 +11,7 @@ export const shippedFile = (name: string, file: string): string => join(root, "p
 
 export function buildPackages(names: readonly string[] = ["client", "server"]): void {
   for (const name of names) {
-    execFileSync(process.execPath, [join(root, ".build", "package.mjs")], { cwd: join(root, "packages", name) });
+    execFileSync(process.execPath, [join(root, "scripts", "package.mjs")], { cwd: join(root, "packages", name) });
   }
 }
 

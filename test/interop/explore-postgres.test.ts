@@ -9,9 +9,9 @@ import { explore } from "@pulsewire/server/testing";
 import knex from "knex";
 import pg from "pg";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { root } from "../bundle.ts";
-import { failureOf } from "../explore/failure.ts";
-import { forSuite } from "../suite.ts";
+import { failureOf } from "../scenario/explore/failure.ts";
+import { root } from "../support/bundle.ts";
+import { forSuite } from "../support/suite-options.ts";
 import { startPostgres } from "./postgres.ts";
 
 const postgres = forSuite(startPostgres);

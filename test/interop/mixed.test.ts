@@ -1,4 +1,4 @@
-import { runsAll } from "../suite.ts";
+import { runsAll } from "../support/suite-options.ts";
 import { testControllerMoves, testSplitsAndMerges } from "./mixed/cases.ts";
 import { useOurServer } from "./set-up.ts";
 

@@ -17,7 +17,7 @@ import type { ObjectStore } from "../../packages/server/src/offload/object-store
 import type { OffloadTarget } from "../../packages/server/src/offload/offload-target.ts";
 import type { BucketStoreOptions } from "../../packages/server/src/offload/stores/bucket-store.ts";
 import { writeServiceAccountKey } from "../../packages/server/src/offload/stores/service-account-fixture.ts";
-import { forSuite, runsAll } from "../suite.ts";
+import { forSuite, runsAll } from "../support/suite-options.ts";
 import { DOCUMENTED_ERRORS, type DocumentedErrors } from "./object-stores/documented-errors.ts";
 import { FaultyProxy } from "./object-stores/faulty-proxy.ts";
 import { AZURE_ACCOUNT, BUCKET, CREDENTIALS, type ServerName, startObjectStore } from "./object-stores/servers.ts";

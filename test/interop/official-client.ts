@@ -1,7 +1,7 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import { afterAll, it, type RunnerTestCase } from "vitest";
-import { sampleOf } from "../suite.ts";
-import { must, run } from "./process.ts";
+import { must, run } from "../support/process.ts";
+import { sampleOf } from "../support/suite-options.ts";
 import type { Program } from "./programs.ts";
 import { CASE_SECONDS, useOurServer } from "./set-up.ts";
 

@@ -1,6 +1,6 @@
 // Runs the cases of our client on older versions of Pulsar, with their default settings.
 import { describe } from "vitest";
-import { firstOf, forSuite } from "../suite.ts";
+import { firstOf, forSuite } from "../support/suite-options.ts";
 import { testClient } from "./client/cases.ts";
 import { startVersion } from "./versions/start-version.ts";
 

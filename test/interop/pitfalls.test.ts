@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { type Pitfall, startCluster } from "@pulsewire/server";
 import { beforeAll, expect, it } from "vitest";
 import { PITFALL_CODES } from "../../packages/server/src/pitfalls/pitfall.ts";
-import { must } from "./process.ts";
+import { must } from "../support/process.ts";
 import { python, pythonCommand } from "./programs.ts";
 
 beforeAll(() => python.prepare());

@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
-import { spawnBound } from "./bound-process.ts";
-import { freePort } from "./real-broker.ts";
+import { spawnBound } from "../support/bound-process.ts";
+import { freePort } from "../support/real-broker.ts";
 
 /** A PostgreSQL server on loopback. Disposing of it deletes its data. */
 export interface Postgres extends AsyncDisposable {

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../bundle.ts";
-import { must } from "./process.ts";
+import { root } from "../support/bundle.ts";
+import { must } from "../support/process.ts";
 
 const here = import.meta.dirname;
 /** Folder for downloads, ignored by git. */

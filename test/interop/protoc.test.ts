@@ -14,7 +14,7 @@ import { protobufjsType } from "../../packages/client/src/protobuf/protobufjs-ty
 import { registeredType } from "../../packages/client/src/protobuf/registered-type.ts";
 import type { ProtoMessage } from "../../packages/tools/src/schema/files/proto-model.ts";
 import { definitionOf, ProtoModels, readProtoFile } from "../../packages/tools/src/schema/files/protobuf.ts";
-import { outputOf } from "./process.ts";
+import { outputOf } from "../support/process.ts";
 import { python, pythonCommand } from "./programs.ts";
 
 let folder: string;
@@ -53,7 +53,7 @@ async function namesakes(seed: number): Promise<string> {
   return lines.filter((_, i) => !errors.includes(`file.proto:${i + 1}:`)).join("\n");
 }
 
-const SCOPES = readFileSync(join(import.meta.dirname, "..", "protobuf", "scopes.proto"), "utf8");
+const SCOPES = readFileSync(join(import.meta.dirname, "../scenario/protobuf/scopes.proto"), "utf8");
 
 it.each(["scopes.proto", 1, 2, 3, 4])("resolves names as protoc does: %s", async (seed) => {
   const text = typeof seed === "number" ? await namesakes(seed) : SCOPES;

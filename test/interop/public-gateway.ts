@@ -3,8 +3,8 @@ import { randomUUID } from "node:crypto";
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
-import { forSuite } from "../suite.ts";
-import { startGateway } from "./process.ts";
+import { startGateway } from "../support/process.ts";
+import { forSuite } from "../support/suite-options.ts";
 
 const FLAGS =
   "--public --allow-anonymous --allow-subscriptions inbox-* --max-producers 2 --max-consumers 3 --max-message-rate 20";

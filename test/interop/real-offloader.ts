@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { realPulsarHome } from "../support/real-broker.ts";
 import { BUCKET, CREDENTIALS } from "./object-stores/servers.ts";
-import { realPulsarHome } from "./real-broker.ts";
 
 const drivers = join(realPulsarHome, "offloaders");
 

@@ -1,8 +1,10 @@
 // Uses our client, our gateway and our server together with a real broker of Pulsar 4.2.4.
 
 import { describe } from "vitest";
-import { testBehaviours } from "../explore/on-real-broker.ts";
-import { forSuite, runsAll } from "../suite.ts";
+import { testBehaviours } from "../scenario/explore/on-real-broker.ts";
+import { startGateway } from "../support/process.ts";
+import { NO_TRANSACTIONS, startRealBroker } from "../support/real-broker.ts";
+import { forSuite, runsAll } from "../support/suite-options.ts";
 import { testClient } from "./client/cases.ts";
 import { testEndings } from "./client/ending-cases.ts";
 import { testDeadLetters } from "./dead-letters/cases.ts";
@@ -12,11 +14,9 @@ import { testJsonWebSocket } from "./json-websocket/cases.ts";
 import { testMoving } from "./moving/cases.ts";
 import { testNest } from "./nestjs/cases.ts";
 import { testHarms } from "./pitfalls/harms.ts";
-import { startGateway } from "./process.ts";
 import { testProtobuf } from "./protobuf/cases.ts";
 import { testProtocolExample } from "./protocol-example.ts";
 import { testPublicGateway } from "./public-gateway.ts";
-import { NO_TRANSACTIONS, startRealBroker } from "./real-broker.ts";
 import { testRegistry } from "./registry/cases.ts";
 import { testReplication } from "./replication/cases.ts";
 import { SITE_SETTINGS, testSignedInPages, tokenOf } from "./signed-in-pages.ts";

@@ -5,10 +5,10 @@ import { writeFileSync } from "node:fs";
 import { connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { COMMAND_NAMES, type Command, CommandType, createFrameDecoder } from "@pulsewire/protocol";
-import { root } from "../bundle.ts";
-import { run } from "./process.ts";
+import { root } from "../support/bundle.ts";
+import { run } from "../support/process.ts";
+import { freePort, startRealBroker } from "../support/real-broker.ts";
 import { java, type Program, python } from "./programs.ts";
-import { freePort, startRealBroker } from "./real-broker.ts";
 
 interface Vector {
   client: string;

@@ -1,5 +1,5 @@
-import { forSuite, wholeNumberIn } from "../suite.ts";
-import { type RunningServer, startOurServer } from "./process.ts";
+import { type RunningServer, startOurServer } from "../support/process.ts";
+import { forSuite, wholeNumberIn } from "../support/suite-options.ts";
 
 /** Time limit of a case, in seconds. */
 export const CASE_SECONDS: number = wholeNumberIn("CASE_TIMEOUT", 90);

@@ -13,8 +13,8 @@ import {
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import WebSocket from "ws";
 import { z } from "zod";
-import { forSuite } from "../suite.ts";
-import { startGateway } from "./process.ts";
+import { startGateway } from "../support/process.ts";
+import { forSuite } from "../support/suite-options.ts";
 
 const KEY = Buffer.alloc(32, 5);
 export const SITE_SETTINGS = {

@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { runsAll } from "../suite.ts";
+import { runsAll } from "../support/suite-options.ts";
 import { testFramework } from "./frameworks/framework.ts";
 
 // `java.test.ts` always runs the client that Spring uses.

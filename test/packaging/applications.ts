@@ -2,9 +2,9 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { it } from "vitest";
-import { root } from "../bundle.ts";
-import { outputOf } from "../interop/process.ts";
-import { runsAll } from "../suite.ts";
+import { root } from "../support/bundle.ts";
+import { outputOf } from "../support/process.ts";
+import { runsAll } from "../support/suite-options.ts";
 import { install, newProject } from "./kit.ts";
 
 /** Uses the client over TCP and WebSocket, and the parts of the server that load libraries. */

@@ -5,9 +5,9 @@ import { build } from "esbuild";
 import type { Browser } from "playwright-core";
 import { expect, it } from "vitest";
 import { type Bundler, type PageName, pageBytes } from "../bench/everyday/page-size.ts";
-import { launchChromium } from "../browser/chromium.ts";
-import { outputOf } from "../interop/process.ts";
-import { forSuite } from "../suite.ts";
+import { launchChromium } from "../support/chromium.ts";
+import { outputOf } from "../support/process.ts";
+import { forSuite } from "../support/suite-options.ts";
 import { fetchPackages, project } from "./kit.ts";
 
 /** The gzipped KB that a page may download until its first message: 5 % above the sizes of 0.3.0, rounded up. */

@@ -2,10 +2,10 @@ import { once } from "node:events";
 import { cpSync, existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "vitest";
-import { root } from "../bundle.ts";
-import { spawnBound } from "../interop/bound-process.ts";
-import { outputOf } from "../interop/process.ts";
-import { runsAll } from "../suite.ts";
+import { spawnBound } from "../support/bound-process.ts";
+import { root } from "../support/bundle.ts";
+import { outputOf } from "../support/process.ts";
+import { runsAll } from "../support/suite-options.ts";
 import { newProject, run } from "./kit.ts";
 
 /** Returns a new git repository with the files of this one, including changes that are not committed. */

@@ -2,10 +2,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { startCluster } from "@pulsewire/server";
 import { beforeAll, describe, expect, it } from "vitest";
-import { root } from "../bundle.ts";
-import { outputOf } from "../interop/process.ts";
-import { forSuite, runsAll } from "../suite.ts";
-import { tarballOf } from "../tarballs.ts";
+import { root } from "../support/bundle.ts";
+import { outputOf } from "../support/process.ts";
+import { forSuite, runsAll } from "../support/suite-options.ts";
+import { tarballOf } from "../support/tarballs.ts";
 import { install, newProject, run, tool } from "./kit.ts";
 import { MANAGERS, type Manager, nodeOutput, programOf, settingsOf } from "./managers.ts";
 

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
-import { root } from "../bundle.ts";
+import { root } from "../support/bundle.ts";
 import { project } from "./kit.ts";
 
 /** An editor shows an error in the lines that end with `// error`. */

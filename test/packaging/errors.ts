@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Cluster } from "@pulsewire/server";
 import { build } from "esbuild";
 import { beforeAll, it } from "vitest";
-import { outputOf } from "../interop/process.ts";
+import { outputOf } from "../support/process.ts";
 import { project } from "./kit.ts";
 
 /** Prints the names of classes, and the stack trace of a send that the broker rejects. */

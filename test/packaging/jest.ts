@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "vitest";
-import { outputOf } from "../interop/process.ts";
+import { outputOf } from "../support/process.ts";
 import { fetchPackages, project } from "./kit.ts";
 
 /**

@@ -3,8 +3,8 @@ import { randomUUID } from "node:crypto";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { outputOf } from "../interop/process.ts";
-import { tarballOf } from "../tarballs.ts";
+import { outputOf } from "../support/process.ts";
+import { tarballOf } from "../support/tarballs.ts";
 
 /** The folder of the project in which the packed packages are installed. */
 export const project: string = join(tmpdir(), `pulsewire-pack-${randomUUID()}`);

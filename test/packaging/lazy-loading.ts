@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { outputOf } from "../interop/process.ts";
+import { outputOf } from "../support/process.ts";
 import { project } from "./kit.ts";
 
 const PROGRAM = `require("@pulsewire/server").startCluster().then(async (cluster) => {

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../bundle.ts";
-import { outputOf } from "../interop/process.ts";
-import { runsAll } from "../suite.ts";
+import { root } from "../support/bundle.ts";
+import { outputOf } from "../support/process.ts";
+import { runsAll } from "../support/suite-options.ts";
 import { project, tarballs } from "./kit.ts";
 
 interface Locked {

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { outputOf } from "../interop/process.ts";
+import { outputOf } from "../support/process.ts";
 import { run, tool } from "./kit.ts";
 
 export interface Manager {

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { root } from "../bundle.ts";
-import { outputOf } from "../interop/process.ts";
-import { runsAll } from "../suite.ts";
+import { root } from "../support/bundle.ts";
+import { outputOf } from "../support/process.ts";
+import { runsAll } from "../support/suite-options.ts";
 import { install, newProject, tarballs } from "./kit.ts";
 
 const FILTER = readFileSync(join(root, "examples/nestjs/src/invalid-event.filter.ts"), "utf8");

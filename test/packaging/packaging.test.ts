@@ -4,10 +4,10 @@
 import { join } from "node:path";
 import { startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, it } from "vitest";
-import { root } from "../bundle.ts";
-import { outputOf } from "../interop/process.ts";
-import { forSuite, runsAll } from "../suite.ts";
-import { pack, tarballOf } from "../tarballs.ts";
+import { root } from "../support/bundle.ts";
+import { outputOf } from "../support/process.ts";
+import { forSuite, runsAll } from "../support/suite-options.ts";
+import { pack, tarballOf } from "../support/tarballs.ts";
 import { testApplications } from "./applications.ts";
 import { servePages, testBundler, testPageSize } from "./bundlers.ts";
 import { testClone } from "./clone.ts";

@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "vitest";
 import { S3Server } from "../../packages/server/src/offload/stores/s3-server-fixture.ts";
-import { root } from "../bundle.ts";
 import { AZURE_ACCOUNT, startObjectStore } from "../interop/object-stores/servers.ts";
-import { outputOf } from "../interop/process.ts";
-import { runsAll } from "../suite.ts";
+import { root } from "../support/bundle.ts";
+import { outputOf } from "../support/process.ts";
+import { runsAll } from "../support/suite-options.ts";
 import { install, newProject, tarballs, tool } from "./kit.ts";
 import { compileIn } from "./types.ts";
 

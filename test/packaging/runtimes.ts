@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Cluster } from "@pulsewire/server";
 import { beforeAll, it } from "vitest";
-import { outputOf } from "../interop/process.ts";
+import { outputOf } from "../support/process.ts";
 import { project } from "./kit.ts";
 
 const USE = `

@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import ts from "typescript";
 import { beforeAll, it } from "vitest";
-import { root } from "../bundle.ts";
+import { root } from "../support/bundle.ts";
 import { project, run, tool } from "./kit.ts";
 
 /** Uses every entry point of both packages. */

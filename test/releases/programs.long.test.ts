@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, describe, expect, it } from "vitest";
-import { root } from "../bundle.ts";
+import { root } from "../support/bundle.ts";
 import { ACCEPTED_DIFFERENCES } from "./accepted-differences.ts";
 import { apiBreaks } from "./api-breaks.ts";
 import { apiReportsOf, RECORDS, RELEASES, readArchive } from "./release.ts";

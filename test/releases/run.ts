@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { root } from "../bundle.ts";
-import { readArguments, wrongUsage } from "../run-arguments.ts";
+import { root } from "../support/bundle.ts";
+import { readArguments, wrongUsage } from "../support/run-arguments.ts";
 import { Checkout } from "./checkout.ts";
 import { writeContent } from "./content.ts";
 import { apiReportsOf, type Files, RECORDS, readFiles, writeArchive } from "./release.ts";

@@ -1,5 +1,5 @@
 import { createSeededRandom } from "@pulsewire/runtime";
-import { chosenArgument, readArguments, wholeArgument, wrongUsage } from "../run-arguments.ts";
+import { chosenArgument, readArguments, wholeArgument, wrongUsage } from "../support/run-arguments.ts";
 import type { PlannedStorage } from "./plan.ts";
 
 const USAGE = `npm run sim -- [options]

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { exitCodeOf } from "../run-arguments.ts";
+import { exitCodeOf } from "../support/run-arguments.ts";
 import type { AllowanceCounts } from "./allowance-counter.ts";
 import { type ClientSeedResult, runClientSeed } from "./clients/run-client-seed.ts";
 import type { PlannedStorage } from "./plan.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstOf } from "../suite.ts";
+import { firstOf } from "../support/suite-options.ts";
 import { runSeed } from "./run-seed.ts";
 
 /** Simulated seconds. */

@@ -4,8 +4,8 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
-import { notices } from "../../../.build/notices.mjs";
 import { exclusively } from "../../../.ci/lock.mjs";
+import { notices } from "../../../scripts/notices.mjs";
 
 const folder = resolve(import.meta.dirname, "..");
 const root = resolve(folder, "../..");

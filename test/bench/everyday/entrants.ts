@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { installAddon } from "../../addon/clients.ts";
-import { launchChromium } from "../../browser/chromium.ts";
+import { installAddon } from "../../interop/addon/clients.ts";
+import { launchChromium } from "../../support/chromium.ts";
 import { buildGo, javaCommand } from "../peers.ts";
 import { output } from "../program.ts";
 import type { BenchServer } from "../servers.ts";

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 import { type ShippedServer, startShipped } from "../shipped.ts";
 
 /** An application that has the built packages of a checkout in its `node_modules`. */

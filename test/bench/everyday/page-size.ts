@@ -6,7 +6,7 @@ import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
 import * as esbuild from "esbuild";
 import * as vite from "vite";
 import * as z from "zod";
-import { outputOf } from "../../interop/process.ts";
+import { outputOf } from "../../support/process.ts";
 
 const IMPORTS = `import { defineTopic, jsonSchema, MessageId, PulsarClient } from "@pulsewire/client";
   import { createClient, send$, watch$ } from "@pulsewire/client/rxjs";`;

@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { launchChromium } from "../../browser/chromium.ts";
+import { launchChromium } from "../../support/chromium.ts";
 import { output, startDialogue } from "../program.ts";
 import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment, Step, StepResult } from "./workload.ts";

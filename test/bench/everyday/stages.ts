@@ -1,4 +1,4 @@
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 import type { Context } from "../context.ts";
 import { OURS } from "../figures.ts";
 import type { Stage } from "./entrants.ts";

@@ -1,7 +1,7 @@
 // Explores a test with ten messages. Prints the time of the first 100 runs, and the memory after more of them.
 import { explore } from "@pulsewire/server/testing";
-import { APPLICATIONS } from "../../explore/applications.ts";
-import { testOf } from "../../explore/variants.ts";
+import { APPLICATIONS } from "../../scenario/explore/applications.ts";
+import { testOf } from "../../scenario/explore/variants.ts";
 import { usedBytes } from "./used-bytes.ts";
 
 const [counter] = APPLICATIONS;

@@ -1,4 +1,4 @@
-import { type InstalledClient, installAddon } from "../../addon/clients.ts";
+import { type InstalledClient, installAddon } from "../../interop/addon/clients.ts";
 import { type Context, SIZES, type Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output } from "../program.ts";

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { output } from "../program.ts";
@@ -12,7 +12,7 @@ interface Report {
   testResults: { assertionResults: { title: string; meta: { latencyMs?: number } }[] }[];
 }
 
-/** Runs the attacks of `test/hostile`, and returns the latency that each of them has recorded. */
+/** Runs the attacks of `test/failures/hostile`, and returns the latency that each of them has recorded. */
 async function latencies(): Promise<[title: string, latencyMs: number][]> {
   const file = join(root, ".cache", `bench-attacks-${process.pid}.json`);
   const vitest = [process.execPath, join(root, "node_modules", "vitest", "vitest.mjs"), "run", "--root", root];

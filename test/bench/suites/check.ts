@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { filesBelow } from "../../accidents/files.ts";
+import { filesBelow } from "../../failures/accidents/files.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { output, TSX } from "../program.ts";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { PulsarClient } from "@pulsewire/client";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Findings, OURS } from "../figures.ts";
 import { startDialogue } from "../program.ts";

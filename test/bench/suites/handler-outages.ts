@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { PulsarClient } from "@pulsewire/client";
-import { bundle } from "../../bundle.ts";
+import { bundle } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import type { Stage } from "../everyday/entrants.ts";
 import { addProgram, startInstalled } from "../everyday/installation.ts";

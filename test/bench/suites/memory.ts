@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { output, residentMb, TSX } from "../program.ts";

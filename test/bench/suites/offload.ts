@@ -1,6 +1,5 @@
 import { cpus } from "node:os";
 import { join } from "node:path";
-import { root } from "../../bundle.ts";
 import {
   AZURE_ACCOUNT,
   BUCKET,
@@ -9,6 +8,7 @@ import {
   startObjectStore,
 } from "../../interop/object-stores/servers.ts";
 import { offloadDriverMissing, realOffloadSettings } from "../../interop/real-offloader.ts";
+import { root } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { settleDisk } from "../disk.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";

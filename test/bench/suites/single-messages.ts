@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { bundle } from "../../bundle.ts";
+import { bundle } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import type { Stage } from "../everyday/entrants.ts";
 import { startInstalled } from "../everyday/installation.ts";

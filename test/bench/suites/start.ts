@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { PulsarClient } from "@pulsewire/client";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { importTime } from "../import-time.ts";

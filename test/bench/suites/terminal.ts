@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { realPulsarHome } from "../../interop/real-broker.ts";
+import { realPulsarHome } from "../../support/real-broker.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { output, peakMb } from "../program.ts";

@@ -1,6 +1,6 @@
 // Plays ordinary days with the official Java client and with ours on Pulsar 4.2.4. Ours may be better, but not worse.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { RealBroker } from "../real-broker.ts";
+import type { RealBroker } from "../../support/real-broker.ts";
 import { type App, startJavaApp } from "./apps.ts";
 import { DAYS } from "./days.ts";
 import { type Outcome, play, startBroker } from "./play.ts";

@@ -1,8 +1,8 @@
 import { defineTopic, PulsarClient, stringSchema } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { deferred } from "@pulsewire/runtime";
+import { type RealBroker, startRealBroker } from "../../support/real-broker.ts";
 import { sleep } from "../client/kit.ts";
-import { type RealBroker, startRealBroker } from "../real-broker.ts";
 import { type App, ourApp } from "./apps.ts";
 import { type Load, Relay } from "./relay.ts";
 

@@ -8,7 +8,7 @@ import {
   encodeFrame,
   ServerError,
 } from "@pulsewire/protocol";
-import { FrameStream } from "../../faults/frame-stream.ts";
+import { FrameStream } from "../../support/frame-stream.ts";
 
 /** What a client has asked of the broker. */
 export interface Load {

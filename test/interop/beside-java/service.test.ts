@@ -1,12 +1,12 @@
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
+import { startRealBroker } from "../../support/real-broker.ts";
 import { until } from "../client/kit.ts";
 import { ServiceDatabase } from "../cluster/service-database.ts";
 import { type Order, ServiceFleet } from "../cluster/service-fleet.ts";
 import { findDisorder } from "../cluster/write-order.ts";
 import { startPostgres } from "../postgres.ts";
-import { startRealBroker } from "../real-broker.ts";
 
 const UNLOADS = 20;
 const PATIENCE = { timeout: 60_000, interval: 100 };

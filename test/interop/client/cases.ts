@@ -1,7 +1,7 @@
 import { PulsarClient } from "@pulsewire/client";
 import { it } from "vitest";
-import { sampleOf } from "../../suite.ts";
-import type { ServerAddress } from "../process.ts";
+import type { ServerAddress } from "../../support/process.ts";
+import { sampleOf } from "../../support/suite-options.ts";
 import { CASE_SECONDS } from "../set-up.ts";
 import { ACKNOWLEDGING } from "./acknowledging-cases.ts";
 import { ADMIN } from "./admin-cases.ts";

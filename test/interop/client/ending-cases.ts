@@ -6,7 +6,7 @@ import { endingsFor } from "../../scenario/ending/endings.ts";
 import { type Cell, play } from "../../scenario/ending/play.ts";
 import { brokenRules } from "../../scenario/ending/rules.ts";
 import { WORKS } from "../../scenario/ending/works.ts";
-import type { ServerAddress } from "../process.ts";
+import type { ServerAddress } from "../../support/process.ts";
 import { sleep } from "./kit.ts";
 
 const ENDINGS = ["client close", "client drain", "client short drain", "consumer close", "consumer drain"];

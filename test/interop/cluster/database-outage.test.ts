@@ -2,9 +2,9 @@
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
+import { startRealBroker } from "../../support/real-broker.ts";
 import { sleep } from "../client/kit.ts";
 import { startPostgres } from "../postgres.ts";
-import { startRealBroker } from "../real-broker.ts";
 import { ALWAYS, ServiceDatabase } from "./service-database.ts";
 import { ServiceFleet } from "./service-fleet.ts";
 import { findDisorder } from "./write-order.ts";

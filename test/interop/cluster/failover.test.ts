@@ -2,8 +2,8 @@
 import { autoClusterFailover, defineTopic, MessageId, PulsarClient, stringSchema } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
-import { forSuite } from "../../suite.ts";
-import { type RealBroker, startRealBroker } from "../real-broker.ts";
+import { type RealBroker, startRealBroker } from "../../support/real-broker.ts";
+import { forSuite } from "../../support/suite-options.ts";
 
 const NAME = "persistent://geo/shop/orders";
 const topic = defineTopic(NAME, { schema: stringSchema() });

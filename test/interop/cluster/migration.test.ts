@@ -3,8 +3,8 @@ import { defineTopic, FinalError, jsonSchema, MessageId, PulsarClient } from "@p
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
-import { forSuite } from "../../suite.ts";
-import { startRealBroker } from "../real-broker.ts";
+import { startRealBroker } from "../../support/real-broker.ts";
+import { forSuite } from "../../support/suite-options.ts";
 
 const schema = jsonSchema(z.object({ id: z.string() }));
 const orders = defineTopic("orders", { schema });

@@ -3,9 +3,9 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
+import { startRealBroker } from "../../support/real-broker.ts";
 import { startPostgres } from "../postgres.ts";
-import { startRealBroker } from "../real-broker.ts";
 import { ServiceDatabase } from "./service-database.ts";
 import { ServiceFleet } from "./service-fleet.ts";
 

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import type { Readable } from "node:stream";
 import { defineTopic, PulsarClient, stringSchema } from "@pulsewire/client";
 import { expect, it, onTestFinished } from "vitest";
-import { root } from "../../bundle.ts";
-import { spawnBound } from "../bound-process.ts";
+import { spawnBound } from "../../support/bound-process.ts";
+import { root } from "../../support/bundle.ts";
 import { sleep, until } from "../client/kit.ts";
 import { SERVICE_URL, startRealCluster } from "./real-cluster.ts";
 

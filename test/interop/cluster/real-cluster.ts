@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { onTestFinished } from "vitest";
-import { runAtEnd } from "../bound-process.ts";
-import { must } from "../process.ts";
-import { downloadBroker, realPulsarHome, type Version } from "../real-broker.ts";
+import { runAtEnd } from "../../support/bound-process.ts";
+import { must } from "../../support/process.ts";
+import { downloadBroker, realPulsarHome, type Version } from "../../support/real-broker.ts";
 
 export const SERVICE_URL = "pulsar://127.0.0.1:27651,127.0.0.1:27652";
 

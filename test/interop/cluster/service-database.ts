@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Client, escapeIdentifier, type QueryResultRow } from "pg";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 import type { Postgres } from "../postgres.ts";
 
 /**

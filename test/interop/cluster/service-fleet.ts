@@ -4,8 +4,8 @@ import { Agent, request } from "node:http";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import type { ClientHealth } from "@pulsewire/client";
-import { root } from "../../bundle.ts";
-import { spawnBound } from "../bound-process.ts";
+import { spawnBound } from "../../support/bound-process.ts";
+import { root } from "../../support/bundle.ts";
 import { sleep, until } from "../client/kit.ts";
 
 /** An order of `examples/service`. */

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../bundle.ts";
-import { outputOf } from "../process.ts";
+import { root } from "../../support/bundle.ts";
+import { outputOf } from "../../support/process.ts";
 
 /** Kills its process for the order "fatal", and closes after an "end" from each of two partitions. */
 const BILL = `let ends = 0;

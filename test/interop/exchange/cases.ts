@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { fixedKeys, type ProducerOptions, PulsarClient } from "@pulsewire/client";
 import { deferred } from "@pulsewire/runtime";
 import { afterAll, beforeAll, describe, it } from "vitest";
+import { run, type ServerAddress } from "../../support/process.ts";
 import { selectedBeside } from "../official-client.ts";
-import { run, type ServerAddress } from "../process.ts";
 import { java, python, pythonCommand } from "../programs.ts";
 import { exchangeValues, JAVA_SCHEMAS, PYTHON_SCHEMAS, type SchemaWay } from "./schemas.ts";
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { outputOf, type RunningServer } from "../process.ts";
+import { outputOf, type RunningServer } from "../../support/process.ts";
 import { useOurServer } from "../set-up.ts";
 
 /** These programs are too short to gain from the optimizing compiler. */

@@ -4,7 +4,7 @@ import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { JsonSocket } from "../../../packages/server/src/listeners/json-websocket/json-websocket-fixture.ts";
-import type { ServerAddress } from "../process.ts";
+import type { ServerAddress } from "../../support/process.ts";
 
 const X = btoa("x");
 

@@ -10,8 +10,8 @@ import {
   type Schema,
 } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
-import { forSuite, runsAll } from "../../suite.ts";
-import type { ServerAddress } from "../process.ts";
+import type { ServerAddress } from "../../support/process.ts";
+import { forSuite, runsAll } from "../../support/suite-options.ts";
 import { CLASSES, type SharedClass } from "./classes.ts";
 import { type Partner, startPartner } from "./partner.ts";
 

@@ -3,8 +3,8 @@
 
 import { PulsarClient } from "@pulsewire/client";
 import { it } from "vitest";
+import type { ServerAddress } from "../../support/process.ts";
 import { sleep, until } from "../client/kit.ts";
-import type { ServerAddress } from "../process.ts";
 import { javaV5 } from "../programs.ts";
 import { useBothClients } from "./load.ts";
 import { ScalableTopic } from "./scalable-topic.ts";

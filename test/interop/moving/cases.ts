@@ -3,13 +3,13 @@
 import { type Consumer, type Producer, PulsarClient, stringSchema } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { it } from "vitest";
-import { root } from "../../bundle.ts";
-import { CLI_PROGRAM } from "../../cli/program.ts";
-import { forSuite, sampleOf } from "../../suite.ts";
-import { RandomNamespace, SEEDS } from "../../tools/move/random-namespace.ts";
-import { createUnusualTopics } from "../../tools/move/unusual-topics.ts";
+import { RandomNamespace, SEEDS } from "../../commands/tools/move/random-namespace.ts";
+import { createUnusualTopics } from "../../commands/tools/move/unusual-topics.ts";
+import { root } from "../../support/bundle.ts";
+import { CLI_PROGRAM } from "../../support/cli-program.ts";
+import { type RunningServer, run, type ServerAddress, startOurServer } from "../../support/process.ts";
+import { forSuite, sampleOf } from "../../support/suite-options.ts";
 import { check, equal, numbers, sleep, take, texts, until } from "../client/kit.ts";
-import { type RunningServer, run, type ServerAddress, startOurServer } from "../process.ts";
 import { RejectingLoad } from "./rejecting-load.ts";
 
 const TENANT = `moved-${Date.now().toString(36)}`;

@@ -9,9 +9,9 @@ import { deferred } from "@pulsewire/runtime";
 import { concat, from, lastValueFrom, of, range, toArray } from "rxjs";
 import { expect, it, onTestFinished } from "vitest";
 import { controllerOf, type Method } from "../../scenario/nestjs/application.ts";
-import { runsAll } from "../../suite.ts";
+import { must, run, type ServerAddress } from "../../support/process.ts";
+import { runsAll } from "../../support/suite-options.ts";
 import { until } from "../client/kit.ts";
-import { must, run, type ServerAddress } from "../process.ts";
 import { java, python, pythonCommand } from "../programs.ts";
 
 const here = import.meta.dirname;

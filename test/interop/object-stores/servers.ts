@@ -5,9 +5,9 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { writeServiceAccountKey } from "../../../packages/server/src/offload/stores/service-account-fixture.ts";
-import { spawnBound } from "../bound-process.ts";
-import { must } from "../process.ts";
-import { freePort } from "../real-broker.ts";
+import { spawnBound } from "../../support/bound-process.ts";
+import { must } from "../../support/process.ts";
+import { freePort } from "../../support/real-broker.ts";
 
 const HOME = join(homedir(), ".cache", "pulsewire", "object-stores");
 const READY_MS = 60_000;

@@ -9,11 +9,11 @@ import { BlockOffloader } from "../../../packages/server/src/offload/block-offlo
 import type { OffloadedCopy } from "../../../packages/server/src/offload/ledger-offloader.ts";
 import { closedLedger } from "../../../packages/server/src/offload/offload-fixture.ts";
 import { ReadBuffers } from "../../../packages/server/src/offload/read-buffers.ts";
-import { forSuite } from "../../suite.ts";
+import { startRealBroker } from "../../support/real-broker.ts";
+import { forSuite } from "../../support/suite-options.ts";
 import { equal, until } from "../client/kit.ts";
 import { BUCKET, CREDENTIALS, startObjectStore } from "../object-stores/servers.ts";
 import { cache } from "../programs.ts";
-import { startRealBroker } from "../real-broker.ts";
 import { offloadDriverMissing, realOffloadSettings } from "../real-offloader.ts";
 
 const TOPIC = "persistent://public/default/cold";

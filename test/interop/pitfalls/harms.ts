@@ -3,7 +3,7 @@ import { type Consumer, type Message, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import type { PitfallCode } from "@pulsewire/server";
 import { expect, it } from "vitest";
-import type { ServerAddress } from "../process.ts";
+import type { ServerAddress } from "../../support/process.ts";
 
 interface Scene {
   readonly client: PulsarClient;

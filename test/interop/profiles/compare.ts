@@ -6,10 +6,10 @@ import { OPERATIONS } from "../../../packages/server/src/admin/operation-table.t
 import { COMMANDS } from "../../../packages/server/src/broker/connection/command-table.ts";
 import { hasRoute, profileOf } from "../../../packages/server/src/broker/settings/profiles.ts";
 import { resolveOptions } from "../../../packages/server/src/cluster/options/resolved-options.ts";
-import { forSuite } from "../../suite.ts";
+import { type ServerAddress, startOurServer } from "../../support/process.ts";
+import type { Version } from "../../support/real-broker.ts";
+import { forSuite } from "../../support/suite-options.ts";
 import { testClient } from "../client/cases.ts";
-import { type ServerAddress, startOurServer } from "../process.ts";
-import type { Version } from "../real-broker.ts";
 import { startVersion } from "../versions/start-version.ts";
 import { APPLICATION_OBSERVATIONS } from "./application-observations.ts";
 import { BATCH_OBSERVATIONS } from "./batch-observations.ts";

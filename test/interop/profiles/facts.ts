@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { must } from "../process.ts";
-import { realPulsarHome, type Version } from "../real-broker.ts";
+import { must } from "../../support/process.ts";
+import { realPulsarHome, type Version } from "../../support/real-broker.ts";
 
 /** What the classes of a real broker declare. */
 export interface Facts {

@@ -1,8 +1,8 @@
 // Compares each profile of our server with the real broker of its version.
 
 import { describe } from "vitest";
-import { forSuite } from "../../suite.ts";
-import { VERSIONS } from "../real-broker.ts";
+import { VERSIONS } from "../../support/real-broker.ts";
+import { forSuite } from "../../support/suite-options.ts";
 import { startVersion } from "../versions/start-version.ts";
 import { compareBatches, compareProfile, compareStrictness, testClientOnProfile } from "./compare.ts";
 import { STRICT_SUITES } from "./strict-observations.ts";

@@ -4,8 +4,8 @@ import { autoConsumeSchema, MessageId, PulsarClient } from "@pulsewire/client";
 import { protobufFormat, protobufNativeSchema } from "@pulsewire/client/protobuf";
 import protobuf from "protobufjs";
 import { beforeAll, describe, expect, it } from "vitest";
-import { OrderSchema } from "../../protobuf/gen/order_pb.ts";
-import { must, type ServerAddress } from "../process.ts";
+import { OrderSchema } from "../../scenario/protobuf/gen/order_pb.ts";
+import { must, type ServerAddress } from "../../support/process.ts";
 import { java, python, pythonCommand } from "../programs.ts";
 
 interface Sample {

@@ -2,8 +2,8 @@
 // To play all of them, run `TEST_ALL=1 npm run test:interop -- real -t registry`. `TEST_SEED=N` selects the first seed.
 import { startCluster } from "@pulsewire/server";
 import { expect, it } from "vitest";
-import { runsAll, wholeNumberIn } from "../../suite.ts";
-import type { ServerAddress } from "../process.ts";
+import type { ServerAddress } from "../../support/process.ts";
+import { runsAll, wholeNumberIn } from "../../support/suite-options.ts";
 import { compare } from "./compare.ts";
 import { Registry } from "./play.ts";
 

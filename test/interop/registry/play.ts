@@ -8,8 +8,8 @@ import {
   ServerError,
 } from "@pulsewire/protocol";
 import { schemaTypeNamed } from "../../../packages/server/src/broker/schemas/schema-info.ts";
-import { RawConnection } from "../../hostile/raw-connection.ts";
-import type { ServerAddress } from "../process.ts";
+import { RawConnection } from "../../failures/hostile/raw-connection.ts";
+import type { ServerAddress } from "../../support/process.ts";
 import { type History, type Offered, STRATEGIES, type Step } from "./history.ts";
 
 /** The words of Pulsar's errors that ours must contain too. */

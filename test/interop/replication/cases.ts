@@ -4,9 +4,9 @@ import { PulsarAdmin } from "@pulsewire/client/admin";
 import type { Cluster } from "@pulsewire/server";
 import { startClusters } from "@pulsewire/server/regions";
 import { it } from "vitest";
-import { forSuite } from "../../suite.ts";
+import type { ServerAddress } from "../../support/process.ts";
+import { forSuite } from "../../support/suite-options.ts";
 import { check, equal, nothing, numbers, sendAll, sleep, take, texts, until } from "../client/kit.ts";
-import type { ServerAddress } from "../process.ts";
 
 const RUN = Date.now().toString(36);
 const OURS = `ours-${RUN}`;

@@ -1,5 +1,5 @@
-import type { RunningServer } from "../process.ts";
-import { startRealBroker, startRealProxy, type Version } from "../real-broker.ts";
+import type { RunningServer } from "../../support/process.ts";
+import { startRealBroker, startRealProxy, type Version } from "../../support/real-broker.ts";
 
 export interface VersionOptions {
   readonly version: Version;

@@ -1,8 +1,8 @@
 // Runs a command beside a real broker of a chosen version.
 
-import { chosenArgument, readArguments, wrongUsage } from "../../run-arguments.ts";
-import { run } from "../process.ts";
-import { VERSIONS } from "../real-broker.ts";
+import { run } from "../../support/process.ts";
+import { VERSIONS } from "../../support/real-broker.ts";
+import { chosenArgument, readArguments, wrongUsage } from "../../support/run-arguments.ts";
 import { startVersion } from "./start-version.ts";
 
 const USAGE = `npm run with-pulsar -- [options] VERSION COMMAND [ARGUMENT...]

@@ -9,7 +9,7 @@ import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
 import protobuf from "protobufjs";
 import { from, lastValueFrom, take, toArray } from "rxjs";
 import { z } from "zod";
-import { OrderSchema } from "../../protobuf/gen/order_pb.ts";
+import { OrderSchema } from "../../scenario/protobuf/gen/order_pb.ts";
 import { type Cases, type Scene, same, TIMEOUT_MS, ZSTD } from "./scene.ts";
 
 const { autoConsumeSchema, autoProduceSchema, jsonSchema, MessageId, PulsarClient } = pulsar;

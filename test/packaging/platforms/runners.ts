@@ -6,9 +6,9 @@ import { extname, join } from "node:path";
 import { PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { build } from "esbuild";
-import { launchChromium } from "../../browser/chromium.ts";
-import { spawnBound } from "../../interop/bound-process.ts";
-import { outputOf } from "../../interop/process.ts";
+import { spawnBound } from "../../support/bound-process.ts";
+import { launchChromium } from "../../support/chromium.ts";
+import { outputOf } from "../../support/process.ts";
 import { newProject, project } from "../kit.ts";
 import { type Addresses, type Results, ZSTD } from "./scene.ts";
 

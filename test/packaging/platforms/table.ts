@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
-import { root } from "../../bundle.ts";
-import { outputOf } from "../../interop/process.ts";
-import { runsAll } from "../../suite.ts";
+import { root } from "../../support/bundle.ts";
+import { outputOf } from "../../support/process.ts";
+import { runsAll } from "../../support/suite-options.ts";
 import { newProject, tool } from "../kit.ts";
 import { buildCases, chromium, firefox, inPage, inProcess, inWorkerd } from "./runners.ts";
 import type { Results } from "./scene.ts";

@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { outputOf } from "../../interop/process.ts";
-import { sampleOf } from "../../suite.ts";
-import { tarballOf } from "../../tarballs.ts";
+import { outputOf } from "../../support/process.ts";
+import { sampleOf } from "../../support/suite-options.ts";
+import { tarballOf } from "../../support/tarballs.ts";
 import { install, newProject, tarballs } from "../kit.ts";
 import { type Dialect, JEST, NODE_TEST, TIMERS, testFile, VITEST } from "./test-file.ts";
 

@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { outputOf } from "../../interop/process.ts";
-import { runsAll, sampleOf } from "../../suite.ts";
-import { installWithTarballs, pack, tarballOf } from "../../tarballs.ts";
+import { outputOf } from "../../support/process.ts";
+import { runsAll, sampleOf } from "../../support/suite-options.ts";
+import { installWithTarballs, pack, tarballOf } from "../../support/tarballs.ts";
 import { RELEASES } from "../release.ts";
 import { expectedFailuresOf } from "./expected-failures.ts";
 import { preparePublicTests } from "./public-tests.ts";

@@ -5,10 +5,12 @@ import { dirname, join } from "node:path";
 import { RECORDS } from "../release.ts";
 import { changeFixtures } from "./fixture-changes.ts";
 
-const TESTS = /^(packages\/(client|server)\/src|test\/(scenario|manual|protobuf))\/.*\.test\.ts$/;
+const TESTS =
+  /^(packages\/(client|server)\/src|test\/(scenario(?!\/(contract|validators)\/)|manual|docs(?!\/site\/)|protobuf))\/.*\.test\.ts$/;
 const FIXTURES = /^test\/|fixture|^packages\/client\/src\/testing\//;
 /** These run the examples of the manual. They use the sources only to collect pitfalls. */
-const GUIDES = /^test\/(scenario|manual)\/(documentation|documented-(tests|shell)|test-frameworks|testing-guide)\./;
+const GUIDES =
+  /^test\/(scenario|manual|docs)\/(documentation|documented-(tests|shell)|test-frameworks|testing-guide)\./;
 const IMPORT = /^import (?!type )([^;"]+) from "([^"]+)";/gm;
 
 /** What a file uses, with its fixtures. */

@@ -1,6 +1,6 @@
 import { join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
-import { bundle, root } from "../../bundle.ts";
+import { bundle, root } from "../../support/bundle.ts";
 import { ReleasedTree } from "./released-tree.ts";
 
 /** Builds the client of a release from its sources, and loads it into this process. */

@@ -2,9 +2,9 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { root } from "../../bundle.ts";
-import { outputOf } from "../../interop/process.ts";
-import { tarballOf } from "../../tarballs.ts";
+import { root } from "../../support/bundle.ts";
+import { outputOf } from "../../support/process.ts";
+import { tarballOf } from "../../support/tarballs.ts";
 
 const PUBLISHED = ["client", "server", "pulsar-client"];
 

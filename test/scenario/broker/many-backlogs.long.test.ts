@@ -1,7 +1,7 @@
 import { PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { expect, test, vi } from "vitest";
-import { firstOf } from "../../suite.ts";
+import { firstOf } from "../../support/suite-options.ts";
 
 const MEGABYTE = new Uint8Array(1_000_000);
 

@@ -8,7 +8,7 @@ import { startTestCluster } from "@pulsewire/server/testing";
 import { build } from "esbuild";
 import { firstValueFrom, lastValueFrom, toArray } from "rxjs";
 import { expect, it } from "vitest";
-import { embeddedZstd } from "../../../.build/plugins.mjs";
+import { embeddedZstd } from "../../../scripts/plugins.mjs";
 
 /** Returns another copy of the package, as a bundler gives one to each part of an application. */
 async function loadCopy() {

@@ -1,6 +1,6 @@
 import { build } from "esbuild";
 import { expect, it } from "vitest";
-import { root } from "../../bundle.ts";
+import { root } from "../../support/bundle.ts";
 
 /** Returns the files of schemas that a program loads, and those of which code remains in its bundle. */
 async function schemaFiles(names: string, platform: "browser" | "node"): Promise<{ loaded: string[]; kept: string[] }> {

@@ -1,7 +1,7 @@
 import { PulsarClient } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, it } from "vitest";
-import { FaultProxy } from "../../faults/fault-proxy.ts";
+import { FaultProxy } from "../../support/fault-proxy.ts";
 
 const topic = "t";
 const ignore = () => undefined;

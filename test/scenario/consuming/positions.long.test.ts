@@ -3,7 +3,7 @@ import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
-import { FaultProxy } from "../../faults/fault-proxy.ts";
+import { FaultProxy } from "../../support/fault-proxy.ts";
 
 const topic = "t";
 const { earliest, latest } = MessageId;

@@ -1,4 +1,4 @@
-// The cases of a batch with two consumers in which the broker gives no proof for the first part. test/contract has the others.
+// The cases of a batch with two consumers in which the broker gives no proof for the first part. test/scenario/contract has the others.
 import { type ConsumerOptions, MessageId, type PulsarClient, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startTestCluster } from "@pulsewire/server/testing";

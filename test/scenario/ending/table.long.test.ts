@@ -4,7 +4,7 @@
 import { setImmediate } from "node:timers/promises";
 import { type SimulatedWorld, simulate } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
-import { sampleOf } from "../../suite.ts";
+import { sampleOf } from "../../support/suite-options.ts";
 import { type Ending, endingsFor } from "./endings.ts";
 import { type Cell, type Outcome, play } from "./play.ts";
 import type { Stage } from "./program.ts";

@@ -9,7 +9,7 @@ import { Gateway } from "../../../packages/server/src/gateway/gateway.ts";
 import { PAGE_DEFAULTS } from "../../../packages/server/src/gateway/pages/page-rules.ts";
 import { testPublicGateway } from "../../interop/public-gateway.ts";
 import { SITE_SETTINGS, testSignedInPages } from "../../interop/signed-in-pages.ts";
-import { forSuite } from "../../suite.ts";
+import { forSuite } from "../../support/suite-options.ts";
 
 describe("before our cluster", () => testPublicGateway(forSuite(() => startCluster())));
 describe("with tokens", () => testSignedInPages(forSuite(() => startCluster({ settings: SITE_SETTINGS }))));

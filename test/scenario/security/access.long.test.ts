@@ -5,7 +5,7 @@ import { SignJWT } from "jose";
 import { lastValueFrom, tap } from "rxjs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
-import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
+import { killAll, spawnCli } from "../../support/spawn-cli.ts";
 
 const SECRET = new Uint8Array(32).fill(7);
 const SETTINGS = {

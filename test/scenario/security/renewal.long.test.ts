@@ -14,7 +14,7 @@ import { commonNameOf } from "@pulsewire/runtime";
 import { startCluster } from "@pulsewire/server";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { runCli, runCliUntil } from "../../../packages/server/src/cli/cli-fixture.ts";
-import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
+import { killAll, spawnCli } from "../../support/spawn-cli.ts";
 
 const root = mkdtempSync(join(tmpdir(), "pulsewire-renewal-"));
 afterAll(() => rmSync(root, { recursive: true }));

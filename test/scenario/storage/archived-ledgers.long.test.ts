@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { Cluster } from "../../../packages/console/src/cluster/access/cluster.ts";
 import { planSkip } from "../../../packages/console/src/cluster/subscriptions/skip-plan.ts";
 import { S3Server } from "../../../packages/server/src/offload/stores/s3-server-fixture.ts";
-import { runsAll } from "../../suite.ts";
+import { runsAll } from "../../support/suite-options.ts";
 
 const HOUR_MS = 3_600_000;
 const PATH = "/admin/v2/persistent/public/default/t";

@@ -22,7 +22,7 @@ import { parseCommandLine } from "../../../packages/server/src/cli/options.ts";
 import { listing } from "../../../packages/server/src/cluster/data-folder/data-folder-fixture.ts";
 import { openJournalDirectory } from "../../../packages/server/src/cluster/data-folder/journal-directory.ts";
 import type { RunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
-import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
+import { killAll, spawnCli } from "../../support/spawn-cli.ts";
 
 let root: string;
 beforeEach(() => {

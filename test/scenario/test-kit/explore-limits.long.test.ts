@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Consumer, type Message, PulsarClient } from "@pulsewire/client";
 import { type ExploredTest, explore, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
-import { runsAll } from "../../suite.ts";
+import { runsAll } from "../../support/suite-options.ts";
 
 const ORDERS = { topic: "orders", subscription: "s" } as const;
 const PATIENT = { timeoutMs: 30_000 } as const;

@@ -5,12 +5,12 @@ import Pulsar from "@pulsewire/client/compat";
 import { deferred } from "@pulsewire/runtime";
 import { type ExploredTest, explore, type Instance, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { APPLICATIONS, type Application } from "../../explore/applications.ts";
-import { MEMORY } from "../../explore/backends.ts";
-import { failureOf } from "../../explore/failure.ts";
-import { STYLES } from "../../explore/styles.ts";
-import { testOf, type Variant } from "../../explore/variants.ts";
-import { runsAll } from "../../suite.ts";
+import { runsAll } from "../../support/suite-options.ts";
+import { APPLICATIONS, type Application } from "../explore/applications.ts";
+import { MEMORY } from "../explore/backends.ts";
+import { failureOf } from "../explore/failure.ts";
+import { STYLES } from "../explore/styles.ts";
+import { testOf, type Variant } from "../explore/variants.ts";
 
 const ORDERS = { topic: "orders", subscription: "billing" } as const;
 /** Far more than any pause here, so that a slow machine reaches no limit. */

@@ -5,7 +5,7 @@ import { PulsarClient } from "@pulsewire/client";
 import { deferred } from "@pulsewire/runtime";
 import { explore, startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { failureOf } from "../../explore/failure.ts";
+import { failureOf } from "../explore/failure.ts";
 
 const ORDERS = { topic: "orders", subscription: "s", type: "Shared" } as const;
 const PATIENT = { timeoutMs: 30_000 } as const;

@@ -6,10 +6,10 @@ import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
 import { type ExploreOptions, explore, type TestCluster } from "@pulsewire/server/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { APPLICATIONS } from "../../explore/applications.ts";
-import { failureOf } from "../../explore/failure.ts";
-import { testOf } from "../../explore/variants.ts";
-import { firstOf } from "../../suite.ts";
+import { firstOf } from "../../support/suite-options.ts";
+import { APPLICATIONS } from "../explore/applications.ts";
+import { failureOf } from "../explore/failure.ts";
+import { testOf } from "../explore/variants.ts";
 
 afterEach(() => void vi.unstubAllEnvs());
 

@@ -1,6 +1,6 @@
 import { PulsarClient } from "@pulsewire/client";
 import { afterEach, expect, it } from "vitest";
-import { killAll, spawnCli } from "../../cli/spawn-cli.ts";
+import { killAll, spawnCli } from "../../support/spawn-cli.ts";
 
 afterEach(killAll);
 

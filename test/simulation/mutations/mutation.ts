@@ -1,4 +1,4 @@
-import type { Edit } from "../../edited-program.ts";
+import type { Edit } from "../../support/edited-program.ts";
 import type { What } from "../run-options.ts";
 
 /** A known defect that the simulation must find. */

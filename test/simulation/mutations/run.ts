@@ -2,8 +2,8 @@
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildEdited, type Edit } from "../../edited-program.ts";
-import { exitCodeOf, readArguments, wholeArgument, wrongUsage } from "../../run-arguments.ts";
+import { buildEdited, type Edit } from "../../support/edited-program.ts";
+import { exitCodeOf, readArguments, wholeArgument, wrongUsage } from "../../support/run-arguments.ts";
 import { KINDS } from "../run-options.ts";
 import type { Mutation } from "./mutation.ts";
 import { MUTATIONS } from "./mutations.ts";

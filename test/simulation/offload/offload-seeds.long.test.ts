@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstOf, runsAll } from "../../suite.ts";
+import { firstOf, runsAll } from "../../support/suite-options.ts";
 import { runSeed } from "../run-seed.ts";
 
 /** Seeds that have found a bug or cover many cases. */

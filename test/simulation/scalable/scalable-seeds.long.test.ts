@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstOf } from "../../suite.ts";
+import { firstOf } from "../../support/suite-options.ts";
 import { runScalableSeed } from "./run-scalable-seed.ts";
 
 /** Seeds that have found a bug or cover many cases. */

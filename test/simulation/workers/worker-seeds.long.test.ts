@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstOf } from "../../suite.ts";
+import { firstOf } from "../../support/suite-options.ts";
 import { runWorkerSeed } from "./run-worker-seed.ts";
 
 const SEEDS = Array.from({ length: 24 }, (_, i) => 1 + i);

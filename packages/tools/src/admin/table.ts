@@ -13,7 +13,7 @@ export interface Group {
 
 /**
  * All subcommands of `pulsewire admin`. Parsing, help texts and requests follow from this table. To add a subcommand,
- * add its row, and a line to `test/admin-command/runs.jsonl` that compares it with `pulsar-admin`.
+ * add its row, and a line to `test/commands/recordings/runs.jsonl` that compares it with `pulsar-admin`.
  */
 export const TABLE: Readonly<Record<string, Group>> = {
   brokers: { summary: "health and configuration of brokers", rows: BROKERS },

@@ -1,0 +1,120 @@
+// Runs the command in real shells: the examples of its guide, and its completion.
+import { execFile, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify, stripVTControlCharacters } from "node:util";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { type Cluster, startCluster } from "@pulsewire/server";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { CLI_COMMAND } from "../support/cli-program.ts";
+
+const root = join(import.meta.dirname, "..", "..");
+let folder: string;
+let cluster: Cluster;
+let env: NodeJS.ProcessEnv;
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), "pulsewire-terminal-"));
+  const program = `#!/bin/sh\nexec ${CLI_COMMAND} "$@"\n`;
+  writeFileSync(join(folder, "pulsewire"), program, { mode: 0o755 });
+  cluster = await startCluster();
+  const urls = { PULSEWIRE_URL: cluster.serviceUrl, PULSEWIRE_ADMIN_URL: cluster.adminUrl };
+  env = { PATH: `${folder}:${process.env.PATH}`, HOME: folder, TERM: "xterm", LANG: "C.UTF-8", ...urls };
+});
+
+afterAll(async () => {
+  await cluster.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+it("the commands of the guide succeed in their order", { timeout: 180_000 }, async () => {
+  const guide = readFileSync(join(root, "docs/guides/terminal.md"), "utf8");
+  const script = [...guide.matchAll(/^```sh\n(.*?)^```/gms)]
+    .map(([, code]) => code)
+    .join("")
+    .replaceAll("npx --no-install pulsewire", "pulsewire")
+    .replaceAll("pulsar://pulsar.example.com:6650", cluster.serviceUrl)
+    .replaceAll("http://pulsar.example.com:8080", cluster.adminUrl);
+  expect(script).not.toMatch(/example\.com|localhost/);
+  const running = promisify(execFile)("bash", ["-exo", "pipefail", "-c", script], { cwd: folder, env });
+  running.child.stdin?.end();
+  expect((await running).stdout).toContain("No consumer is connected to billing");
+});
+
+/** Types lines into a shell on a terminal. `type` resolves with what the shell prints until its next prompt. */
+async function terminal(shell: string): Promise<{ type(keys: string): Promise<string> } & AsyncDisposable> {
+  const child = spawn("script", ["-qfec", `stty cols 200 rows 50; exec ${shell}`, "/dev/null"], { cwd: folder, env });
+  let output = "";
+  child.stdout.on("data", (chunk: Buffer) => {
+    output += chunk;
+  });
+  let count = 0;
+  const type = async (keys: string): Promise<string> => {
+    output = "";
+    // The quotes keep the echo of the keys from looking like the output.
+    child.stdin.write(`${keys}; echo "done"${++count}\n`);
+    await expect
+      .poll(() => stripVTControlCharacters(output), { interval: 10 })
+      .toMatch(new RegExp(`done${count}\\s.*ready>`, "s"));
+    return output;
+  };
+  const shellPid = Number(/pid:(\d+)/.exec(await type("PS1='ready> '; echo pid:$$"))?.[1]);
+  return {
+    type,
+    async [Symbol.asyncDispose]() {
+      const closed = once(child, "close");
+      // `script` ends after its shell. A shell that outlived it would write its history while the folder is removed.
+      process.kill(shellPid, "SIGKILL");
+      await closed;
+    },
+  };
+}
+
+const has = (program: string): boolean =>
+  process.platform === "linux" && (process.env.CI === "true" || spawnSync(program, ["--version"]).status === 0);
+
+describe.runIf(has("script"))("on a terminal", () => {
+  beforeAll(async () => {
+    const admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl });
+    await admin.topics.createPartitioned("zebras", 2);
+    await admin.topics.create("zeb $(false)");
+    await admin.topics.create("yaks");
+    await promisify(execFile)("pulsewire", ["context", "add", "staging", "--admin-url", cluster.adminUrl], { env });
+    writeFileSync(join(folder, "unique.token"), "");
+  });
+
+  it.for([
+    ["bash", "bash --norc --noprofile -i", ":"],
+    ["zsh", "zsh -f -i", "bindkey -e; autoload -U compinit; compinit -uD"],
+  ] as const)("the Tab key completes in %s", async ([name, shell, setUp], { skip }) => {
+    skip(!has(name));
+    await using shown = await terminal(shell);
+    await shown.type(`${setUp}; eval "$(pulsewire completion ${name})"`);
+    for (const [typed, completed] of [
+      ["dead-l", "dead-letters"],
+      ["--data-d", "--data-dir"],
+      ["topics cre\t--part", "topics create --partitions"],
+      ["admin topics create-partitioned-", "admin topics create-partitioned-topic"],
+      ["tail zeb", "tail zebras"],
+      [
+        `send --admin-url ${cluster.adminUrl} public/default/y`,
+        `send --admin-url ${cluster.adminUrl} public/default/yaks`,
+      ],
+      ["tail yaks --subscription-type Key", "tail yaks --subscription-type Key_Shared"],
+      ["health --context=sta", "health --context=staging"],
+      ["health --token-file uniq", "health --token-file unique.token"],
+    ]) {
+      // Ctrl-A and Ctrl-E move to the start and the end of the line, so the shell prints the line instead of running it.
+      const output = await shown.type(`pulsewire ${typed}\t\u0001echo "line":\u0005`);
+      expect(/line:pulsewire (.*?)\r/.exec(output)?.[1]).toBe(completed);
+    }
+  });
+
+  it("tables have colours unless NO_COLOR is set", async () => {
+    await using shown = await terminal("bash --norc --noprofile -i");
+    expect(await shown.type("pulsewire topics")).toContain("\u001b[1mTOPIC");
+    expect(await shown.type("NO_COLOR=1 pulsewire topics")).toMatch(/TOPIC +PARTITIONS/);
+  });
+});

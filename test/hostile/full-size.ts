@@ -1,2 +1,0 @@
-/** Whether the suite runs at full size: `npx vitest run test/hostile --mode full`. */
-export const isFull: boolean = (import.meta as { env?: { MODE?: string } }).env?.MODE === "full";

@@ -1,0 +1,77 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { root } from "../../support/bundle.ts";
+import { commitOf, ReleasedTree } from "../history/released-tree.ts";
+import { RELEASES } from "../release.ts";
+
+/** The releases that have the API of the programs. */
+export const COMPARED_RELEASES: readonly string[] = RELEASES.slice(RELEASES.indexOf("0.1.0+ef05bc8"));
+/** The name of the client in the working tree. */
+export const TODAY = "today";
+
+const CACHE = join(root, "node_modules/.cache/built-clients");
+/** Everything that the build of the client reads. */
+const SOURCES = ["scripts", "protocol", "packages", "package.json", "tsconfig*.json", "LICENSE", "NOTICE"];
+
+/** The entries of one version of the client, as its own build writes them for its tarball. */
+export interface BuiltClient {
+  readonly main: typeof import("@pulsewire/client");
+  readonly rxjs: typeof import("@pulsewire/client/rxjs");
+  readonly compat: typeof import("@pulsewire/client/compat");
+  /** Each build has its own copy of this class, and recognises only that one. */
+  readonly NetworkError: typeof import("@pulsewire/runtime").NetworkError;
+  /** Whether readers and consumers have the option `onGap`. */
+  readonly reportsGaps: boolean;
+  /** Whether `run` has the option `circuitBreaker`. */
+  readonly hasBreaker: boolean;
+}
+
+/** Loads the client of a release, or of `TODAY`. Builds it first, unless the cache has it. */
+export function builtClient(version: string): BuiltClient {
+  const release = version === TODAY ? `${TODAY}+${workingTree()}` : version;
+  const folder = join(CACHE, commitOf(release));
+  if (!existsSync(folder)) build(release, folder);
+  const load = createRequire(join(folder, "index.cjs"));
+  const chunks = readdirSync(folder).filter((name) => /^chunk-.+\.cjs$/.test(name));
+  const withErrors = chunks.map((name) => load(`./${name}`)).find((chunk) => "NetworkError" in chunk);
+  if (withErrors === undefined) throw new Error(`No chunk in ${folder} exports NetworkError`);
+  return {
+    main: load("./index.cjs"),
+    rxjs: load("./rxjs.cjs"),
+    compat: load("./compat.cjs"),
+    NetworkError: withErrors.NetworkError,
+    reportsGaps: release !== "0.1.0+ef05bc8",
+    hasBreaker: release !== "0.1.0+ef05bc8",
+  };
+}
+
+/** Returns the id of a git tree with the current sources, including uncommitted changes. */
+function workingTree(): string {
+  using scratch = scratchFolder();
+  const env = { ...process.env, GIT_INDEX_FILE: join(scratch.folder, "index") };
+  execFileSync("git", ["add", ...SOURCES], { cwd: root, env });
+  return execFileSync("git", ["write-tree"], { cwd: root, env, encoding: "utf8" }).trim();
+}
+
+function build(release: string, folder: string): void {
+  using tree = ReleasedTree.extract(release, ".");
+  tree.linkPackages();
+  // Releases up to 0.3.0 have their build in a hidden folder.
+  const scripts = join(tree.folder, existsSync(join(tree.folder, ".build")) ? ".build" : "scripts");
+  // The type declarations take most of the build's time, and no program loads them.
+  writeFileSync(join(scripts, "declarations.mjs"), "export const declarations = async () => [];");
+  const client = join(tree.folder, "packages/client");
+  execFileSync(process.execPath, [join(scripts, "package.mjs")], { cwd: client });
+  // The rename keeps another process from loading half a copy.
+  using scratch = scratchFolder();
+  cpSync(join(client, "dist"), join(scratch.folder, "dist"), { recursive: true });
+  if (!existsSync(folder)) renameSync(join(scratch.folder, "dist"), folder);
+}
+
+function scratchFolder(): Disposable & { folder: string } {
+  mkdirSync(CACHE, { recursive: true });
+  const folder = mkdtempSync(join(CACHE, "scratch-"));
+  return { folder, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
+}

@@ -1,0 +1,57 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { root } from "./bundle.ts";
+
+/** Runs a copy of `.ci/run` that finds only the given programs, which are shell scripts. Returns its lines. */
+function runWith(programs: Readonly<Record<string, string>>, settings = {}): string[] {
+  const folder = mkdtempSync(join(tmpdir(), "pulsewire-ci-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const bin = join(folder, "bin");
+  mkdirSync(bin);
+  for (const [name, code] of Object.entries(programs)) {
+    writeFileSync(join(bin, name), `#!/bin/sh\n${code}\n`, { mode: 0o755 });
+  }
+  cpSync(join(root, ".ci"), join(folder, ".ci"), { recursive: true });
+  const { status, stdout, stderr } = spawnSync("/bin/bash", ["--norc", join(folder, ".ci", "run")], {
+    env: { PATH: bin, HOME: folder, ...settings },
+    encoding: "utf8",
+  });
+  const lines = stdout.trimEnd().split("\n");
+  expect({ status, stderr, last: lines.at(-1) }).toEqual({ status: 1, stderr: "", last: "0 passed, 1 failed" });
+  return lines;
+}
+
+describe.runIf(process.platform === "linux")(".ci/run", () => {
+  it("names all that a machine without any program lacks", () => {
+    const lines = runWith({});
+    for (const problem of [
+      /Basic programs are missing: .*mktemp/,
+      /Node is missing\. Install/,
+      /micromamba is missing\. Install/,
+      /not a git checkout/,
+      /so is apt-get\. Install .*maven/,
+    ]) {
+      expect(lines).toContainEqual(expect.stringMatching(problem));
+    }
+  });
+
+  it.each([
+    [{ node: "echo v20.18.3" }, "Node 20.18 is too old"],
+    [{ node: "echo v20.19.0" }, "npm is missing"],
+    [{ javac: "echo javac 1.8.0_402 >&2" }, "Java 1.8.0 is too old"],
+    [{ unshare: "exit 1" }, "User namespaces are not allowed"],
+  ])("with the programs %j says: %s", (programs, problem) => {
+    expect(runWith(programs)).toContainEqual(expect.stringContaining(problem));
+  });
+
+  it("asks for Node's C headers, PostgreSQL and PgBouncer only in the full run", () => {
+    const programs = { node: "echo v22.1.0", npm: "" };
+    for (const need of ["Node's C headers are missing", "postgresql", "pgbouncer"]) {
+      expect(runWith(programs)).not.toContainEqual(expect.stringContaining(need));
+      expect(runWith(programs, { TEST_ALL: "1", PGBOUNCER: "missing" })).toContainEqual(expect.stringContaining(need));
+    }
+  });
+});
