@@ -212,7 +212,7 @@ module.exports = {
       name: "no-unresolvable",
       severity: "error",
       from: {},
-      // Only `npm run test:mutants` installs Stryker.
+      // Only `npm run suites -- mutants` installs Stryker.
       to: { couldNotResolve: true, pathNot: "^@stryker-mutator/" },
     },
     {

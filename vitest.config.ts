@@ -2,14 +2,9 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
-import {
-  configDefaults,
-  defineConfig,
-  type TestProjectInlineConfiguration,
-  type TestUserConfig,
-  type ViteUserConfigFnObject,
-} from "vitest/config";
+import { configDefaults, defineConfig, type TestUserConfig, type ViteUserConfigFnObject } from "vitest/config";
 import type { Reporter } from "vitest/node";
+import { BUNDLED_CLI, SUITES } from "./test/suites.ts";
 
 // Node loads packages that are not bundled. The conditions "module" and "import" would select files that it cannot load.
 const conditions = ["source", "node"];
@@ -31,7 +26,8 @@ const BRIEF_RUN_FLAGS = [
   "--max-semi-space-size=64",
 ];
 
-const BUNDLED_CLI = ["test/support/bundled-cli.ts"];
+/** The suites that take minutes, or need a browser, other clients or a real broker. */
+const PROJECTS = SUITES.flatMap(({ name, command }) => (command.kind === "project" ? { name, ...command } : []));
 
 /** Returns the folder for compiled modules. They contain resolved imports, so it changes with the entries of a package. */
 function moduleCache(): string {
@@ -58,14 +54,7 @@ const rejectEmptyRun: Reporter = {
 function ownTests(mode: string): TestUserConfig {
   // The threads of a process share its flags.
   if (mode === "test") for (const flag of BRIEF_RUN_FLAGS) setFlagsFromString(flag);
-  const all = [
-    "protocol/**/*.test.ts",
-    "packages/*/src/**/*.test.ts",
-    "test/releases/*.test.ts",
-    "test/{docs,interop/broker-suite}/*.test.ts",
-    "test/{support,scenario,simulation,failures/hostile}/**/*.test.ts",
-    "!test/scenario/contract/versions/*",
-  ];
+  const all = ["protocol/**/*.test.ts", "packages/*/src/**/*.test.ts", "test/**/*.test.ts"];
   const long = ["{protocol,packages,test}/**/*.long.test.ts", "test/{simulation,failures/hostile}/**/*.test.ts"];
   return {
     include: mode === "long" ? long : all,
@@ -73,7 +62,7 @@ function ownTests(mode: string): TestUserConfig {
     setupFiles: mode === "test" ? [] : ["packages/server/src/admin/rest-apis.ts"],
     globalSetup: mode === "test" ? [] : BUNDLED_CLI,
     reporters: ["default", rejectEmptyRun],
-    exclude: mode === "test" ? [...configDefaults.exclude, ...LONG] : configDefaults.exclude,
+    exclude: [...configDefaults.exclude, ...PROJECTS.map(({ files }) => files), ...(mode === "test" ? LONG : [])],
     // Modules have no state, and loading them again for each file would take longer than the tests.
     isolate: false,
     // The tests are bound by the CPU, so they use all processors.
@@ -89,35 +78,11 @@ function ownTests(mode: string): TestUserConfig {
   };
 }
 
-function project(name: string, files: string, test: TestUserConfig = {}): TestProjectInlineConfiguration {
-  return { extends: true, test: { name, include: [`test/${files}.test.ts`], ...test } };
-}
-
-/** The suites that take minutes, or need a browser, other clients or a real broker. `npm run suites` describes them. */
-const SUITES: TestUserConfig = {
-  projects: [
-    project("addon", "interop/addon/*"),
-    project("admin", "interop/admin/*"),
-    project("browser", "packaging/browser/**/*", { testTimeout: 180_000 }),
-    project("documentation", "docs/site/*"),
-    project("examples", "packaging/examples/*"),
-    project("releases", "releases/history/*"),
-    project("packaging", "packaging/*"),
-    project("image", "packaging/image/*", { maxConcurrency: 2, testTimeout: 90_000 }),
-    project("faults", "failures/faults/*", { maxConcurrency: 6, globalSetup: BUNDLED_CLI }),
-    project("production", "packaging/production/*", { testTimeout: 180_000, fileParallelism: false }),
-    project("leaks", "failures/leaks/*", { globalSetup: BUNDLED_CLI }),
-    project("interop", "interop/*", { globalSetup: BUNDLED_CLI }),
-    project("versions", "interop/versions/*"),
-    project("contract", "scenario/contract/versions/*", { maxConcurrency: 16, testTimeout: 240_000 }),
-    project("frameworks", "interop/frameworks/*"),
-    project("profiles", "interop/profiles/*"),
-    project("beside-java", "interop/beside-java/*", { fileParallelism: false }),
-    // The real cluster has fixed ports.
-    project("cluster", "interop/cluster/*", { fileParallelism: false, testTimeout: 1_800_000 }),
-    project("mixed-real", "interop/mixed/*"),
-    project("offload", "interop/offload/*"),
-  ],
+const LARGE_SUITES: TestUserConfig = {
+  projects: PROJECTS.map(({ name, files, options }) => ({
+    extends: true,
+    test: { name, include: [files], ...options },
+  })),
   // These tests mostly wait for other programs.
   maxWorkers: 3,
   maxConcurrency: 3,
@@ -135,7 +100,7 @@ const config: ViteUserConfigFnObject = defineConfig(({ mode }) => ({
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {
-    ...(namesProject ? SUITES : ownTests(mode)),
+    ...(namesProject ? LARGE_SUITES : ownTests(mode)),
     coverage: {
       include: ["protocol/src/**/*.ts", "packages/*/src/**/*.{ts,tsx}"],
       exclude: ["**/*fixture.ts", "**/*.d.ts", "**/*.test.ts"],

@@ -74,6 +74,8 @@ script() { # script NAME [ARGUMENT...]
   step "npm run $name${1:+ -- $*}" npm run --silent "$name" -- "$@"
 }
 
+suite() { script suites "$@"; } # suite NAME [ARGUMENT...]
+
 # Runs two functions at the same time, and prints the output of the second when both have ended. Unlike a background job,
 # a pipeline also receives an interrupt.
 side_by_side() {

@@ -1,6 +1,6 @@
 // Writes the public types of the packages to files, so that a review shows how they change.
-// npm run api            writes packages/*/api/*.api.d.ts
-// npm run api -- --check fails if the files are outdated, or if a declaration has no docstring
+// npm run generate -- api   writes packages/*/api/*.api.d.ts
+// npm run check -- api      fails if the files are outdated, or if a declaration has no docstring
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { packageDeclarations } from "./declarations.mjs";
@@ -40,6 +40,6 @@ for (const name of ["client", "server"]) {
   }
 }
 if (checking && wrong > 0) {
-  console.log("the public types have changed; run npm run api and review the difference");
+  console.log("the public types have changed; run npm run generate -- api and review the difference");
   process.exitCode = 1;
 }

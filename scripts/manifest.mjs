@@ -1,7 +1,7 @@
 // Derives the entries and dependencies of the package `pulsewire` from those of the client and the server. Package
 // managers read them before they build a git dependency, so they are written in the root package.json.
-//   node scripts/manifest.mjs           updates the root package.json
-//   node scripts/manifest.mjs --check   fails if it is out of date
+//   npm run generate -- manifest   updates the root package.json
+//   npm run check -- manifest      fails if it is out of date
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -42,6 +42,6 @@ const path = join(root, "package.json");
 const current = JSON.parse(readFileSync(path, "utf8"));
 const outdated = Object.keys(derived).filter((field) => !isDeepStrictEqual(current[field], derived[field]));
 if (outdated.length > 0 && process.argv.includes("--check")) {
-  console.error(`package.json differs from the packages in: ${outdated.join(", ")}. Run: npm run manifest`);
+  console.error(`package.json differs from the packages in: ${outdated.join(", ")}. Run: npm run generate -- manifest`);
   process.exitCode = 1;
 } else if (outdated.length > 0) writeFileSync(path, `${JSON.stringify({ ...current, ...derived }, null, 2)}\n`);

@@ -1,8 +1,8 @@
 // Writes the tables of docs/reference/settings.md, and the descriptions that `pulsewire settings` prints.
 // Defaults and valid values come from the server's setting tables, and
 // descriptions from the docstrings of their types.
-//   npm run settings              updates the page
-//   npm run settings -- --check   fails if it is out of date
+//   npm run generate -- settings   updates the page
+//   npm run check -- settings      fails if it is out of date
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -31,7 +31,7 @@ const SECTIONS = {
 };
 const PAGE = join(root, "docs", "reference", "settings.md");
 const DESCRIPTIONS = join(folderOf("server"), "src", "cli", "settings", "descriptions.json");
-const MARKER = "<!-- npm run settings writes the rest of this page. -->\n";
+const MARKER = "<!-- npm run generate -- settings writes the rest of this page. -->\n";
 const INT_MAX = 2 ** 31 - 1;
 /** A default that depends on the cluster. It replaces the value of the table. */
 const CONDITIONAL_DEFAULT = / Default: (\w+ if [^.]+)\./;
@@ -111,7 +111,7 @@ const files = [
 for (const [path, text] of files) {
   if (!process.argv.includes("--check")) writeFileSync(path, text);
   else if (text !== readFileSync(path, "utf8")) {
-    console.error(`${path} differs from the settings in the code. Run: npm run settings`);
+    console.error(`${path} differs from the settings in the code. Run: npm run generate -- settings`);
     process.exitCode = 1;
   }
 }

@@ -1,224 +1,483 @@
-/** A suite that `npm test` leaves out. */
-export interface LargeSuite {
-  /** Its script in package.json. */
-  readonly script: string;
+// The list of suites. `npm run suites`, vitest and `.ci/all` read it.
+import type { TestUserConfig } from "vitest/config";
+
+/** Returns a function that gives the paths of files and folders in a folder. Blanks separate their names. */
+const within =
+  (folder: string) =>
+  (names: string): string[] =>
+    names.split(" ").map((name) => `${folder}/${name}`);
+const client = within("packages/client/src");
+const server = within("packages/server/src");
+const packages = within("packages");
+const test = within("test");
+
+/** The subjects of a change, and their paths. A change needs each suite that names its subject in `after`. */
+export const SUBJECTS = {
+  consumers: [
+    client("consuming rxjs nestjs transactions coordinators testing"),
+    test("scenario/contract releases/ordinary"),
+  ],
+  "producers, readers and connections": [
+    client("client.ts core calls producing reading table-view connection lookup context failover replication"),
+    client("auth crypto messages options errors kit observability opentelemetry"),
+    test("failures/faults failures/leaks"),
+  ],
+  authentication: [client("auth"), server("broker/auth")],
+  "the replacement for pulsar-client": [client("compat"), packages("pulsar-client"), test("interop/addon")],
+  schemas: [
+    client("schema avro protobuf"),
+    packages("schemas"),
+    server("broker/schemas"),
+    test("scenario/validators scenario/protobuf"),
+  ],
+  "the protocol and the runtime": [["protocol"], packages("runtime"), test("interop failures/hostile")],
+  brokers: [server("broker listeners start cluster metrics log"), test("interop/differential interop/broker-suite")],
+  storage: [
+    server("bookkeeper managed-ledger metadata cluster/data-folder"),
+    test("failures/crash failures/accidents"),
+  ],
+  "tiered storage": [server("offload managed-ledger/tiered")],
+  "scalable topics and regions": [client("scalable"), server("broker/scalable broker/features/replication regions")],
+  "admin routes": [client("admin"), server("admin stored-messages"), test("interop/admin")],
+  "the test kit": [server("testing control")],
+  simulations: [packages("simulator"), test("simulation")],
+  explore: [server("testing/explore"), test("scenario/explore")],
+  pitfalls: [server("pitfalls")],
+  profiles: [server("broker/settings/profiles.ts"), test("interop/profiles")],
+  commands: [server("cli cli.ts labs"), packages("tools workbench explain capacity"), test("commands")],
+  "the console and the gateway": [packages("console"), server("gateway"), test("packaging/browser")],
+  "exports, dependencies and the build": [
+    ["scripts", "package.json", "package-lock.json"],
+    client("index.ts browser.ts"),
+    server("index.ts"),
+    packages("client/api client/package.json server/api server/package.json"),
+    test("packaging releases"),
+  ],
+  "set-ups with other software": [test("packaging/production interop/frameworks")],
+  mutants: [test("support/mutants")],
+  examples: [["examples"], test("packaging/examples")],
+  "the manual": [["docs", "README.md"], test("docs")],
+} satisfies Record<string, string[][]>;
+
+export type Subject = keyof typeof SUBJECTS;
+
+/** The parts of the full run. The workflow `full` runs each of them in a job of its own. */
+export const PARTS = [
+  "own",
+  "newest-node",
+  "simulations",
+  "mutations",
+  "clients",
+  "contract",
+  "broker-suite",
+  "versions",
+  "profiles",
+  "cluster",
+  "services",
+  "installations",
+  "pages",
+  "limits",
+] as const;
+
+export type Part = (typeof PARTS)[number];
+
+/** How a suite runs. */
+export type SuiteCommand =
+  /** A script of package.json. */
+  | { readonly kind: "script"; readonly script: string }
+  /** A TypeScript program that has `--help`. `installs` is a folder with dependencies that only this suite needs. */
+  | { readonly kind: "program"; readonly file: string; readonly installs?: string }
+  /** A project of vitest, with the suite's name. */
+  | { readonly kind: "project"; readonly files: string; readonly options: TestUserConfig };
+
+export interface Suite {
+  readonly name: string;
   readonly checks: string;
+  readonly command: SuiteCommand;
   /** The rough duration without options on two cores, once everything is downloaded and packed. */
-  readonly minutes?: number;
+  readonly minutes: number;
   /** What it needs besides Node. */
   readonly needs?: string;
-  /** Set if `.ci/run` runs a sample of it. */
-  readonly isInGate?: true;
   /** Arguments that select a small part. */
-  readonly one: string;
+  readonly example: string;
+  /** The changes that need the suite, with the arguments of each run. */
+  readonly after?: Partial<Record<Subject, readonly string[]>>;
+  /** Its parts of the full run, with the arguments of each run. Variables can stand before the arguments. */
+  readonly fullRun: Partial<Record<Part, readonly string[]>>;
 }
 
-export const LARGE_SUITES: readonly LargeSuite[] = [
+const script = (name: string): SuiteCommand => ({ kind: "script", script: name });
+const program = (file: string): SuiteCommand => ({ kind: "program", file: `test/${file}` });
+const project = (files: string, options: TestUserConfig = {}): SuiteCommand => ({
+  kind: "project",
+  files: `test/${files}.test.ts`,
+  options,
+});
+
+/** One run without arguments. */
+const WHOLE = [""];
+
+/** The global set-up of tests that start the command `pulsewire`. */
+export const BUNDLED_CLI: string[] = ["test/support/bundled-cli.ts"];
+
+export const SUITES: readonly Suite[] = [
   {
-    script: "test:long",
+    name: "quick",
+    checks: "The unit tests and the short scenarios. This is npm test.",
+    command: script("test"),
+    minutes: 1,
+    example: "frame-splitter",
+    fullRun: { own: WHOLE, "newest-node": WHOLE },
+  },
+  {
+    name: "long",
     checks: "Slower scenarios, saved seeds, hostile input, the examples of the manual, and the data of each release.",
+    command: script("test:long"),
     minutes: 10,
     needs: "Linux, openssl",
-    isInGate: true,
-    one: 'hostile/frames -t "wrong checksum without"',
+    example: 'hostile/frames -t "wrong checksum without"',
+    after: {
+      consumers: ["consuming outages nestjs contract"],
+      "producers, readers and connections": ["client/src scenario/producing scenario/connections"],
+      authentication: ["auth scenario/security"],
+      schemas: ["validators schema protobuf"],
+      "the protocol and the runtime": ["protocol runtime hostile"],
+      brokers: ["broker cluster hostile"],
+      storage: ["storage bookkeeper managed-ledger data-folder server/repair"],
+      "tiered storage": ["offload tiered"],
+      "scalable topics and regions": ["scalable regions"],
+      "admin routes": ["admin"],
+      "the test kit": ["test-kit src/testing"],
+      simulations: ["test/simulation"],
+      pitfalls: ["pitfalls"],
+      commands: ["test/commands src/cli labs"],
+      "the console and the gateway": ["scenario/pages"],
+      "the manual": ["test/docs"],
+    },
+    fullRun: {
+      own: WHOLE,
+      "newest-node": WHOLE,
+      clients: [
+        "TEST_SERVER=real scenario/validators",
+        'PULSAR_ADMIN="$REAL_PULSAR_HOME/bin/pulsar-admin" documented-shell',
+      ],
+      limits: ["TEST_FULL_SIZE=1 failures/hostile"],
+    },
   },
   {
-    script: "sim",
+    name: "sim",
     checks: "Random faults break no guarantee. See test/simulation/README.md.",
+    command: script("sim"),
     minutes: 2,
-    isInGate: true,
-    one: "--of workers --seed 1 --seeds 1",
+    example: "--of workers --seed 1 --seeds 1",
+    after: {
+      consumers: ["--of workers --seeds 500"],
+      "producers, readers and connections": ["--of clients --seeds 500"],
+      brokers: ["--seeds 100"],
+      storage: ["--seeds 20 --seconds 60 --storage disks"],
+      "tiered storage": ["--of offload --seeds 20"],
+      simulations: ["--seeds 20"],
+    },
+    fullRun: {
+      simulations: [
+        "--seed 1 --quiet --seeds 20 --seconds 10",
+        "--seed 1 --quiet --seeds 4 --seconds 60 --of cluster --storage disks",
+        "--seed 1 --quiet --seeds 250 --of workers",
+        "--seed 1 --quiet --seeds 250 --of clients",
+      ],
+    },
   },
   {
-    script: "test:faults",
+    name: "faults",
     checks: "The client keeps its guarantees if the connection fails at any command.",
+    command: project("failures/faults/*", { maxConcurrency: 6, globalSetup: BUNDLED_CLI }),
     minutes: 1,
-    one: '-t "client SEND: cut"',
+    example: '-t "client SEND: cut"',
+    after: { "producers, readers and connections": WHOLE },
+    fullRun: { own: ["TEST_SEED=1"], clients: ["TEST_SERVER=real TEST_SEED=1"] },
   },
   {
-    script: "test:leaks",
+    name: "leaks",
     checks: "The client releases its memory and handles, and a server does not grow with its history.",
+    command: project("failures/leaks/*", { globalSetup: BUNDLED_CLI }),
     minutes: 2,
     needs: "Linux",
-    one: "-t listener",
+    example: "-t listener",
+    after: { "producers, readers and connections": WHOLE },
+    fullRun: { limits: WHOLE },
   },
   {
-    script: "test:crash",
+    name: "crash",
     checks: "kill -9 loses no acknowledged message.",
+    command: program("failures/crash/run.ts"),
     minutes: 1,
     needs: "Python",
-    one: "--rounds 1",
+    example: "--rounds 1",
+    after: { storage: WHOLE },
+    fullRun: { own: ["--seed 1 --rounds 6"] },
   },
   {
-    script: "test:accidents",
+    name: "accidents",
     checks: "After damage to a data directory, each confirmed message is delivered or reported as lost.",
+    command: program("failures/accidents/run.ts"),
     minutes: 2,
-    isInGate: true,
-    one: "--seeds 1",
+    example: "--seeds 1",
+    after: { storage: WHOLE },
+    fullRun: { own: ["--seed 1 --seeds 500"] },
   },
   {
-    script: "test:admin",
+    name: "admin",
     checks: "The admin REST API gives Pulsar's recorded answers.",
+    command: project("interop/admin/*"),
     minutes: 1,
-    isInGate: true,
-    one: "-t fresh-cluster",
+    example: "-t fresh-cluster",
+    after: { "admin routes": WHOLE },
+    fullRun: { own: WHOLE },
   },
   {
-    script: "test:explore",
+    name: "explore",
     checks: "explore fails for faulty applications, and passes for correct ones.",
+    command: program("scenario/explore/run.ts"),
     minutes: 20,
-    one: '--only "saga RxJS"',
+    example: '--only "saga RxJS"',
+    after: { explore: WHOLE },
+    fullRun: { own: WHOLE },
   },
   {
-    script: "test:interop",
+    name: "interop",
     checks:
       "Official clients work with our server, our client with Pulsar, and tiered storage with stand-ins for three clouds.",
+    command: project("interop/*", { globalSetup: BUNDLED_CLI }),
     minutes: 7,
     needs: "Java 17, Maven, Python, Go, PostgreSQL, micromamba",
-    isInGate: true,
-    one: "python -t connect_lookup",
+    example: "python -t connect_lookup",
+    after: {
+      authentication: ["real.test"],
+      schemas: ["exchange"],
+      "the protocol and the runtime": WHOLE,
+      brokers: ["java.test"],
+      "tiered storage": ["object-stores"],
+      "scalable topics and regions": ["mixed.test java-v5"],
+      "admin routes": ["profile.test"],
+      pitfalls: ["pitfalls", 'real.test -t "harms of pitfalls"'],
+    },
+    fullRun: { clients: WHOLE },
   },
   {
-    script: "test:contract",
+    name: "mixed-real",
+    checks: "Our client and the official one share a scalable topic on real Pulsar, while its segments change.",
+    command: project("interop/mixed/*"),
+    minutes: 3,
+    needs: "Java 21, Maven",
+    example: "-t split",
+    fullRun: { clients: WHOLE },
+  },
+  {
+    name: "offload",
+    checks: "Our server and Pulsar's offloaders read each other's objects.",
+    command: project("interop/offload/*"),
+    minutes: 3,
+    needs: "Java 17, Maven, Go, micromamba",
+    example: "-t s3",
+    fullRun: { clients: WHOLE },
+  },
+  {
+    name: "contract",
     checks: "The promises of the client hold on real brokers and on our profiles of them.",
+    command: project("scenario/contract/versions/*", { maxConcurrency: 16, testTimeout: 240_000 }),
     minutes: 2,
     needs: "Java 17, Maven",
-    one: '-t "real 4.0.8 with .* second worker"',
+    example: '-t "real 4.0.8 with .* second worker"',
+    after: { consumers: WHOLE, "producers, readers and connections": WHOLE },
+    fullRun: { contract: WHOLE },
   },
   {
-    script: "test:versions",
+    name: "versions",
     checks: "Our client works with six versions of Pulsar and their default settings.",
+    command: project("interop/versions/*"),
     minutes: 10,
     needs: "Java 17 and 21, Maven",
-    one: '-t "4.0.8 terminated topic"',
+    example: '-t "4.0.8 terminated topic"',
+    fullRun: { versions: WHOLE },
   },
   {
-    script: "test:profiles",
+    name: "profiles",
     checks: "pulsarVersion behaves as each of these versions.",
+    command: project("interop/profiles/*"),
     minutes: 20,
     needs: "Java 17 and 21, Maven",
-    one: '-t "2.10.2 the profile"',
+    example: '-t "2.10.2 the profile"',
+    after: { profiles: WHOLE },
+    fullRun: { profiles: WHOLE },
   },
   {
-    script: "test:beside-java",
+    name: "beside-java",
     checks:
       "On ordinary days with real Pulsar, our client is no worse than Java's, for the application and for the broker.",
+    command: project("interop/beside-java/*", { fileParallelism: false }),
     minutes: 6,
     needs: "Java 17, Maven, PostgreSQL",
-    one: '-t "refused lookups"',
+    example: '-t "refused lookups"',
+    fullRun: { services: WHOLE },
   },
   {
-    script: "test:cluster",
+    name: "cluster",
     checks: "Services survive killed brokers, deployments and outages in a real cluster.",
+    // The real cluster has fixed ports.
+    command: project("interop/cluster/*", { fileParallelism: false, testTimeout: 1_800_000 }),
     minutes: 30,
     needs: "Java 17, Maven, PostgreSQL",
-    one: "-t modular",
+    example: "-t modular",
+    fullRun: { cluster: WHOLE },
   },
   {
-    script: "test:broker-suite",
+    name: "broker-suite",
     checks: "Pulsar's own broker tests pass on our server. See test/interop/broker-suite/README.md.",
+    command: program("interop/broker-suite/run.ts"),
     minutes: 22,
     needs: "Linux, Java 17, Maven",
-    one: "ConsumerAckTest",
+    example: "ConsumerAckTest",
+    after: { brokers: ["--sample"] },
+    fullRun: { "broker-suite": WHOLE },
   },
   {
-    script: "test:differential",
+    name: "differential",
     checks: "Our server and a real broker answer the same random steps alike.",
+    command: program("interop/differential/run.ts"),
     minutes: 2,
     needs: "Java 17, Maven",
-    one: "--seed 1 --steps 100",
+    example: "--seed 1 --steps 100",
+    after: { brokers: WHOLE },
+    fullRun: { clients: ["--seed 1 --steps 1200"] },
   },
   {
-    script: "test:frameworks",
+    name: "frameworks",
     checks: "Flink, the runtime of Pulsar Functions and the Java client 2.8 work with our server.",
+    command: project("interop/frameworks/*"),
+    minutes: 3,
     needs: "Java 17, Maven",
-    one: "-t flink",
+    example: "-t flink",
+    after: { "set-ups with other software": WHOLE },
+    fullRun: { services: WHOLE, "newest-node": WHOLE },
   },
   {
-    script: "test:addon",
+    name: "addon",
     checks: "The replacement for pulsar-client gives the results of the official addon.",
+    command: project("interop/addon/*"),
     minutes: 1,
     needs: "g++, micromamba",
-    one: '-t "dead letters"',
+    example: '-t "dead letters"',
+    after: { "the replacement for pulsar-client": WHOLE },
+    fullRun: { installations: WHOLE },
   },
   {
-    script: "test:browser",
+    name: "browser",
     checks: "The client and the console work in a browser.",
+    command: project("packaging/browser/**/*", { testTimeout: 180_000 }),
     minutes: 3,
     needs: "Chromium",
-    isInGate: true,
-    one: 'console -t "returns a dead letter"',
+    example: 'console -t "returns a dead letter"',
+    after: { "the console and the gateway": WHOLE },
+    fullRun: { pages: WHOLE },
   },
   {
-    script: "test:production",
+    name: "production",
     checks:
       "The commands, the console and a live page work behind TLS, nginx and Pulsar's proxy. The examples outlast outages, renewals and a failover, with the least permissions.",
+    command: project("packaging/production/*", { testTimeout: 180_000, fileParallelism: false }),
     minutes: 15,
     needs: "Java 17, Maven, nginx, Chromium, PostgreSQL, PgBouncer",
-    one: '-t "return a dead letter"',
+    example: '-t "return a dead letter"',
+    after: { "set-ups with other software": WHOLE },
+    fullRun: { services: WHOLE, "newest-node": WHOLE },
   },
   {
-    script: "test:packaging",
+    name: "packaging",
     checks: "The packages work with package managers, bundlers, runtimes and test runners.",
+    command: project("packaging/*"),
     minutes: 6,
     needs: "Chromium",
-    isInGate: true,
-    one: "-t Deno",
+    example: "-t Deno",
+    after: { "exports, dependencies and the build": WHOLE },
+    fullRun: { installations: WHOLE, "newest-node": WHOLE },
   },
   {
-    script: "test:examples",
+    name: "examples",
     checks: "The projects in examples/ pass with the packages as they ship.",
+    command: project("packaging/examples/*"),
     minutes: 3,
     needs: "Python",
-    one: "-t examples/nestjs",
+    example: "-t examples/nestjs",
+    after: { examples: WHOLE },
+    fullRun: { installations: WHOLE },
   },
   {
-    script: "test:releases",
+    name: "releases",
     checks: "The guides, examples and public tests of each release pass with today's packages.",
+    command: project("releases/history/*"),
     minutes: 1,
     needs: "the git history",
-    isInGate: true,
-    one: "-t 380a327",
+    example: "-t 380a327",
+    after: { "exports, dependencies and the build": WHOLE },
+    fullRun: { installations: WHOLE },
   },
   {
-    script: "test:ordinary",
+    name: "ordinary",
     checks:
       "On an ordinary day, a program is no worse off than with a released client. See test/releases/ordinary/README.md.",
+    command: program("releases/ordinary/run.ts"),
     minutes: 1,
     needs: "the git history",
-    isInGate: true,
-    one: "--seeds 1 --release 0.3.0",
+    example: "--seeds 1 --release 0.3.0",
+    after: { consumers: WHOLE, "producers, readers and connections": WHOLE },
+    fullRun: { simulations: ["--seed 1 --seeds 500"] },
   },
   {
-    script: "test:image",
+    name: "image",
     checks: "Public set-ups of Pulsar's image work with the files of ours.",
+    command: project("packaging/image/*", { maxConcurrency: 2, testTimeout: 90_000 }),
     minutes: 1,
     needs: "Linux",
-    one: "-t pulsar-rs",
+    example: "-t pulsar-rs",
+    after: { "exports, dependencies and the build": WHOLE },
+    fullRun: { installations: WHOLE },
   },
   {
-    script: "test:documentation",
+    name: "documentation",
     checks: "The site builds without broken links, and its search and diagrams work.",
+    command: project("docs/site/*"),
     minutes: 3,
     needs: "Chromium",
-    one: "-t diagrams",
+    example: "-t diagrams",
+    after: { "the manual": WHOLE },
+    fullRun: { pages: WHOLE },
   },
   {
-    script: "sim:mutations",
+    name: "sim:mutations",
     checks: "The simulations notice known defects.",
-    one: "--only NAME",
+    command: program("simulation/mutations/run.ts"),
+    minutes: 60,
+    example: "--only NAME",
+    after: { simulations: ["--every 24"] },
+    fullRun: { mutations: WHOLE },
   },
   {
-    script: "test:mutants",
+    name: "differential:mutations",
+    checks: "The differential test notices known defects.",
+    command: program("interop/differential/mutations/run.ts"),
+    minutes: 10,
+    needs: "Java 17, Maven",
+    example: "--only NAME",
+    fullRun: { mutations: WHOLE },
+  },
+  {
+    name: "mutants",
     checks: "npm test notices small changes to the core. See test/support/mutants/README.md.",
+    command: { kind: "program", file: "test/support/mutants/run.ts", installs: "test/support/mutants" },
     minutes: 10,
     needs: "Linux",
-    one: "--only held-hashes --tests key-shared",
-  },
-  {
-    script: "test:differential:mutations",
-    checks: "The differential test notices known defects.",
-    needs: "Java 17, Maven",
-    one: "--only NAME",
+    example: "--only held-hashes --tests held-hashes",
+    after: { mutants: ["--mutants 50"] },
+    fullRun: { mutations: ["--at-least 80"] },
   },
 ];

@@ -9,32 +9,37 @@ permissions:
   contents: read
 
 jobs:
+  parts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          cache: npm
+      - id: list
+        run: |
+          parts=$(npm run --silent suites -- parts)
+          echo "names=$(jq --raw-input --null-input --compact-output '[inputs]' <<<"$parts")" >>"$GITHUB_OUTPUT"
+
   suites:
+    needs: parts
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
-        part:
-          - own
-          - newest-node
-          - simulations
-          - mutations
-          - clients
-          - contract
-          - broker-suite
-          - versions
-          - profiles
-          - cluster
-          - services
-          - installations
-          - pages
-          - limits
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-          # test:releases reads the programs of earlier releases.
+          # The suite `releases` reads the programs of earlier releases.
           fetch-depth: 0
       - uses: ./.github/actions/prepare
         with:

@@ -29,7 +29,7 @@ jobs:
         with:
           cache: new-seeds-${{ matrix.suite }}
       - run: npm ci
-      - run: npm run test:${{ matrix.suite }}
+      - run: npm run suites -- ${{ matrix.suite }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

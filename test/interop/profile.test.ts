@@ -1,4 +1,4 @@
-// Compares one profile of our server with the real broker of its version. `test:profiles` compares all.
+// Compares one profile of our server with the real broker of its version. `npm run suites -- profiles` compares all.
 import { describe } from "vitest";
 import { compareProfile, testClientOnProfile } from "./profiles/compare.ts";
 

@@ -1,54 +1,35 @@
-// Selects the suites that changed files need, from the table in CONTRIBUTING.md.
+// Selects the suites that changed files need.
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { SUBJECTS, SUITES, type Subject } from "../suites.ts";
 import { root } from "./bundle.ts";
 
-export interface Row {
-  /** Folders and files, from the root of the repository. */
-  readonly paths: readonly string[];
-  /** The arguments of `npm run suites`, as a shell takes them. */
-  readonly commands: readonly string[];
+const isIn = (file: string, path: string): boolean => file === path || file.startsWith(`${path}/`);
+
+/** Returns the subjects that a file or folder belongs to. Its path starts at the root of the repository. */
+export function subjectsOf(file: string): Subject[] {
+  const subjects = Object.keys(SUBJECTS) as Subject[];
+  return subjects.filter((subject) => SUBJECTS[subject].flat().some((path) => isIn(file, path)));
 }
 
-const codeIn = (cell: string): string[] => Array.from(cell.matchAll(/`(.+?)`/g), ([, code]) => code as string);
-
-/** Expands `a/{b, c}`, and the table's short forms for the sources of the client and the server. */
-function pathsOf(code: string): string[] {
-  const [, start = code, names = ""] = /^(.*)\{(.*)\}$/.exec(code) ?? [];
-  return names.split(/, */).map((name) => (start + name).replace(/^(client|server)\//, "packages/$1/src/"));
+/** Returns the files besides tests that belong to no subject. */
+export function filesWithoutSubject(files: readonly string[]): string[] {
+  return files.filter((file) => !file.endsWith(".test.ts") && subjectsOf(file).length === 0);
 }
 
-export function readTable(): Row[] {
-  const page = readFileSync(join(root, "CONTRIBUTING.md"), "utf8");
-  const table = /^\| after you change .*\r?\n\|-.*\r?\n((?:\|.*\r?\n)+)/m.exec(page)?.[1];
-  if (table === undefined) throw new Error('CONTRIBUTING.md has no table with the heading "after you change"');
-  return table
-    .trim()
-    .split("\n")
-    .map((line) => line.split("|"))
-    .map(([, , paths = "", commands = ""]) => ({ paths: codeIn(paths).flatMap(pathsOf), commands: codeIn(commands) }));
-}
-
-export const isIn = (file: string, path: string): boolean => file === path || file.startsWith(`${path}/`);
-
-/** Returns the files besides quick and long tests for which the table has no row. */
-export function filesWithoutRow(files: readonly string[], table: readonly Row[]): string[] {
-  return files.filter(
-    (file) => !file.endsWith(".test.ts") && !table.some(({ paths }) => paths.some((path) => isIn(file, path))),
-  );
-}
-
-/** Returns each command of the rows that contain one of the files, once. A test beside the code needs only itself. */
-export function commandsFor(files: readonly string[], table: readonly Row[]): string[] {
+/** Returns the arguments of `npm run suites` for each run that the files need. A test beside the code needs only itself. */
+export function commandsFor(files: readonly string[]): string[] {
   const sources = files.filter((file) => !/^(packages|protocol)\/.*\.test\.ts$/.test(file));
-  const rows = table.filter(({ paths }) => paths.some((path) => sources.some((file) => isIn(file, path))));
-  const commands = new Set(rows.flatMap((row) => row.commands));
+  const subjects = [...new Set(sources.flatMap(subjectsOf))];
   const longTests = files.filter((file) => file.endsWith(".long.test.ts") && existsSync(join(root, file)));
-  // One run of the long tests loads the product once, and runs no file twice.
-  const isLong = (command: string): boolean => /^long( [^-]\S*)+$/.test(command);
-  const words = new Set([...[...commands].filter(isLong).flatMap((one) => one.split(" ").slice(1)), ...longTests]);
-  return [...(words.size > 0 ? [`long ${[...words].join(" ")}`] : []), ...[...commands].filter((one) => !isLong(one))];
+  return SUITES.flatMap(({ name, after = {} }) => {
+    const runs = [...new Set(subjects.flatMap((subject) => after[subject] ?? []))];
+    if (name !== "long") return runs.map((args) => `${name} ${args}`.trim());
+    // One run of the long tests loads the product once, and runs no file twice.
+    const words = new Set([...runs.flatMap((args) => args.split(" ")), ...longTests]);
+    return words.size > 0 ? [`long ${[...words].join(" ")}`] : [];
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 // Runs the commands of runs.jsonl with the real pulsar-admin on a real broker, and stores what happened in that file.
 // To add a command, add a line with only its `args`. Needs Java 21.
-// npm run test:admin-command:record
+// npm run record:pulsar-admin
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { exitCodeOf, readArguments, wholeArgument } from "../../support/run-arguments.ts";
 import { playAccident } from "./judge.ts";
 
-const USAGE = `npm run test:accidents -- [options]
+const USAGE = `npm run suites -- accidents [options]
 
   --seed N   the first seed (default 1)
   --seeds N  how many (default 50)

@@ -21,7 +21,7 @@ const ROUNDS_PER_FOLDER = 5;
 
 const ROUNDS_PER_CLEAN_UP = 10;
 
-const USAGE = `npm run test:crash -- [options]
+const USAGE = `npm run suites -- crash [options]
 
   --rounds N      how many (default 10)
   --seed N        default: from the time of day

@@ -1,2 +1,4 @@
-/** Whether the suite runs at full size: `npx vitest run test/failures/hostile --mode full`. */
-export const isFull: boolean = (import.meta as { env?: { MODE?: string } }).env?.MODE === "full";
+import { isSet } from "../../support/suite-options.ts";
+
+/** Whether the suite runs at full size: `TEST_FULL_SIZE=1 npm run test:long -- failures/hostile`. */
+export const isFull: boolean = isSet("TEST_FULL_SIZE");

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compiles the kit and runs Pulsar's tests. `npm run test:broker-suite` calls it.
+# Compiles the kit and runs Pulsar's tests. `npm run suites -- broker-suite` calls it.
 # Usage: PULSEWIRE=<command> ./run.sh [Class | Class#method | file with such names]...
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)

@@ -8,7 +8,7 @@ import { run } from "../../support/process.ts";
 import { exitCodeOf, readArguments, wholeArgument } from "../../support/run-arguments.ts";
 import { Verdicts } from "./verdicts.ts";
 
-const USAGE = `npm run test:broker-suite -- [options] [Class | Class#method | file with such names]...
+const USAGE = `npm run suites -- broker-suite [options] [Class | Class#method | file with such names]...
 
   --sample      the tests of sample.txt, with two cases each (default: all of classes.txt)
   --jobs N      classes at a time (default 6)

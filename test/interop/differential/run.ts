@@ -14,7 +14,7 @@ import { shrink } from "./shrink.ts";
 import type { Step } from "./step.ts";
 import { describeWalk, type Rules } from "./walk.ts";
 
-const USAGE = `npm run test:differential -- [options]
+const USAGE = `npm run suites -- differential [options]
 
   --seed N       the first walk (default: from the time of day)
   --steps N      steps in all; a walk that was begun is played to its end (default 1000)
@@ -110,7 +110,7 @@ function report(verdict: "ok  " | "once" | "FAIL", { walk, steps, problems }: Wa
   if (good) return;
   for (const step of steps) console.log(`  ${JSON.stringify(step)}`);
   for (const problem of problems) console.log(`  * ${problem}`);
-  console.log(`  replay: npm run test:differential -- --seed ${walk.seed} --steps 1 --jobs 1`);
+  console.log(`  replay: npm run suites -- differential --seed ${walk.seed} --steps 1 --jobs 1`);
 }
 
 /** Returns whether the walks of this run could contain these steps. */

@@ -1,5 +1,5 @@
 // Compares the decisions of our schema registry with those of a real broker, for generated histories of schemas.
-// To play all of them, run `TEST_ALL=1 npm run test:interop -- real -t registry`. `TEST_SEED=N` selects the first seed.
+// To play all of them, run `TEST_ALL=1 npm run suites -- interop real -t registry`. `TEST_SEED=N` selects the first seed.
 import { startCluster } from "@pulsewire/server";
 import { expect, it } from "vitest";
 import type { ServerAddress } from "../../support/process.ts";

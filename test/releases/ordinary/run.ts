@@ -8,7 +8,7 @@ import { drawPlan, type Plan } from "./plan.ts";
 import { play } from "./play.ts";
 
 const USAGE = `
-npm run test:ordinary -- [options]
+npm run suites -- ordinary [options]
 
 Runs ordinary programs through ordinary days with two versions of the client, and fails if the candidate is worse.
 
@@ -70,7 +70,7 @@ for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
   if (failures.length === 0) continue;
   failed++;
   const versions = `${releases.map((release) => `--release ${release}`).join(" ")} --candidate ${judged}`;
-  const replay = `replay: npm run test:ordinary -- --seed ${seed} --seeds 1 ${versions} --trace`;
+  const replay = `replay: npm run suites -- ordinary --seed ${seed} --seeds 1 ${versions} --trace`;
   const about = [`day: ${JSON.stringify(plan.day)}`, `program: ${JSON.stringify(plan.program)}`];
   console.log([`FAIL seed ${seed}`, ...about, ...failures, replay].join("\n  "));
 }

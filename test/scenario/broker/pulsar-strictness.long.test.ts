@@ -1,4 +1,4 @@
-// The differences that `pulsarVersion` gives up. `test:profiles` compares them with real brokers.
+// The differences that `pulsarVersion` gives up. `npm run suites -- profiles` compares them with real brokers.
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { CommandType } from "@pulsewire/protocol";

@@ -14,7 +14,7 @@ import { NestJS } from "./nest-style.ts";
 import { STYLES } from "./styles.ts";
 import { fits, testOf, usesRealTime, type Variant } from "./variants.ts";
 
-const USAGE = `npm run test:explore -- [options]
+const USAGE = `npm run suites -- explore [options]
 
   --seeds N      seeds with which each wrong form must be found (default 1)
   --runs N       runs that each right form must pass (default 20)

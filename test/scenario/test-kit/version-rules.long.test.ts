@@ -1,4 +1,4 @@
-// The rules for schemas, chunks, sizes and names that depend on `pulsarVersion`. `test:profiles` compares them with real
+// The rules for schemas, chunks, sizes and names that depend on `pulsarVersion`. `npm run suites -- profiles` compares them with real
 // brokers.
 import { CommandType } from "@pulsewire/protocol";
 import { startTestCluster, type TestCluster, type TestClusterOptions } from "@pulsewire/server/testing";

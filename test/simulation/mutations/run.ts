@@ -9,13 +9,16 @@ import type { Mutation } from "./mutation.ts";
 import { MUTATIONS } from "./mutations.ts";
 
 const PAGE = join(import.meta.dirname, "..", "README.md");
-const [BEGIN, END] = ["<!-- mutations: written by npm run sim:mutations -- --write -->", "<!-- mutations: end -->"];
+const [BEGIN, END] = [
+  "<!-- mutations: written by npm run suites -- sim:mutations --write -->",
+  "<!-- mutations: end -->",
+];
 /** Virtual seconds with faults for each seed. */
 const SECONDS = 10;
 /** Time limit of a process in ms, because a defect can cause an endless loop. */
 const PROCESS_MS_MAX = 400_000;
 
-const USAGE = `npm run sim:mutations -- [options]
+const USAGE = `npm run suites -- sim:mutations [options]
 
   --only TEXT   run only mutations whose name contains the text
   --every N     run only every N-th mutation

@@ -8,7 +8,7 @@ import { instrumented, type Mutant } from "./instrument.ts";
 import { hitsOf, judge, type TestFile, testsFor, type Verdict } from "./judge.ts";
 import { TestProcess } from "./test-process.ts";
 
-const USAGE = `npm run test:mutants -- [options]
+const USAGE = `npm run suites -- mutants [options]
 
   --seed N       selects the sample (default 1)
   --mutants N    size of the sample (default 600)

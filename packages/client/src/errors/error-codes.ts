@@ -1,4 +1,4 @@
-// `npm run errors` writes docs/reference/errors.md from these docstrings.
+// `npm run generate -- errors` writes docs/reference/errors.md from these docstrings.
 
 /** The codes of errors that the client itself reports. */
 export type ClientErrorCode =

@@ -6,7 +6,7 @@ import { startRealBroker } from "../../../support/real-broker.ts";
 import { exitCodeOf, readArguments, wholeArgument } from "../../../support/run-arguments.ts";
 import { MUTATIONS, type Mutation } from "./mutations.ts";
 
-const USAGE = `npm run test:differential:mutations -- [options]
+const USAGE = `npm run suites -- differential:mutations [options]
 
   --only TEXT    those whose name contains the text
   --steps N      steps until a defect counts as missed (default 2000)

@@ -1,5 +1,5 @@
 // Everything that distinguishes the versions of Pulsar. The rest of the server reads these values and never compares
-// versions. `npm run test:profiles` checks them against the real broker of each version.
+// versions. `npm run suites -- profiles` checks them against the real broker of each version.
 import { CommandType, type FeatureFlags, PROTOCOL_VERSION } from "@pulsewire/protocol";
 import type { AvroRules } from "@pulsewire/schemas";
 import { PULSAR_VERSION } from "../../version.ts";
