@@ -69,6 +69,49 @@ describe("an idle producer of client.send", () => {
     expect(await topics()).toHaveLength(Math.max(1, after));
   });
 
+  it.each([
+    ["slow", (faults) => faults.commands.delay("PARTITIONED_METADATA", 5000, { count: 1 })],
+    ["lost", (faults) => faults.commands.drop("PARTITIONED_METADATA", { count: 1 })],
+    [
+      "impossible during an outage",
+      async (faults, time) => {
+        await faults.broker(0).kill();
+        await time.advance(1000);
+        return () => faults.broker(0).restart();
+      },
+    ],
+  ])("sends nothing to its old partitions if the count is %s", async (_, disturb) => {
+    const { t, client, remove, done } = await start(3, { pulsarVersion: "4.0" });
+    const patient = defineTopic("orders", { schema: stringSchema(), sendTimeoutMs: 0 });
+    await done(client.send(patient, "before"));
+    await t.cluster.faults.broker(0).kill();
+    await Promise.all([t.cluster.faults.broker(0).restart(), t.time.advance(5000)]);
+    await done(remove());
+    await t.admin.topics.createPartitioned("orders", 1);
+    await t.admin.subscriptions.create("orders", "s", "earliest");
+    const end = await disturb(t.cluster.faults, t.time);
+    const sends = Promise.all([..."abcdef"].map((key) => client.send(patient, key, { key })));
+    await t.time.advance(3000);
+    await Promise.all([typeof end === "function" && end(), t.time.advance(60_000)]);
+    expect((await done(sends)).map(({ partition }) => partition)).toEqual([0, 0, 0, 0, 0, 0]);
+    expect((await t.messages(plain)).map(({ value }) => value).join("")).toBe("abcdef");
+  });
+
+  it("rejects a message that waits for the count until its send timeout, and sends the next one", async () => {
+    const { t, client, unload, done } = await start(2);
+    const hasty = defineTopic("orders", { schema: stringSchema(), sendTimeoutMs: 2000 });
+    await t.admin.subscriptions.create("orders", "s", "earliest");
+    await done(client.send(hasty, "a", { key: "k" }));
+    await unload();
+    const held = t.cluster.faults.commands.hold("PARTITIONED_METADATA");
+    const failure = client.send(hasty, "b", { key: "k" }).catch((error) => error);
+    await t.time.advance(2100);
+    expect(await failure).toMatchObject({ code: "Timeout" });
+    held.release();
+    await done(client.send(hasty, "c", { key: "k" }));
+    expect((await t.messages(plain)).map(({ value }) => value)).toEqual(["a", "c"]);
+  });
+
   it("neither waits for a partition that is refused slowly, nor reports its recovery", async () => {
     const states = [];
     const { t, client, done } = await start(2, {}, { onConnectionChange: ({ state }) => states.push(state) });

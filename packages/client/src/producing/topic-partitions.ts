@@ -3,7 +3,8 @@ import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { STALLED_MS, within } from "../context/deadline.ts";
 import { retrying } from "../context/retry.ts";
-import { PulsarError, TimeoutError } from "../errors/errors.ts";
+import { RetryTimer } from "../context/retry-timer.ts";
+import { PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
@@ -16,7 +17,7 @@ import { PartitionProducer } from "./partition/partition-producer.ts";
 import type { MessageTarget, PartitionSends, ProducerPartitions } from "./producer-partitions.ts";
 import { SendLine } from "./send-line.ts";
 
-/** Maximum time in ms for which messages wait for the number of partitions. They then use the known ones. */
+/** Maximum time in ms for which messages wait for the number of partitions, unless the producer has rested. They then use the known ones. */
 const RECOUNT_MS_MAX = 1000;
 
 /** A partition that is being opened. */
@@ -267,13 +268,43 @@ export class TopicPartitions implements ProducerPartitions {
     this.#mayBeReplaced = false;
     this.#hasRested = false;
     try {
-      const resized = lookup.partitionCount(topic, creates).then((count) => this.#resize(count));
-      await waits.bounded(resized, RECOUNT_MS_MAX, late);
+      if (creates && !this.#isRegistered) await this.#recountUntilKnown();
+      else {
+        const resized = lookup.partitionCount(topic, creates).then((count) => this.#resize(count));
+        await waits.bounded(resized, RECOUNT_MS_MAX, late);
+      }
     } catch (error) {
       logger.debug(`${topic}: cannot count the partitions again: ${String(error)}`);
       this.#mayBeReplaced ||= this.#partitions.some(({ ended }) => isMissing(ended));
     }
     this.#recounting = undefined;
+  }
+
+  /** Whether a broker knows one of the partitions' producers, and would report a deletion of the topic. */
+  get #isRegistered(): boolean {
+    return this.#partitions.some((p) => p.connected && this.#options.rest?.resting.has(p) !== true);
+  }
+
+  /**
+   * Asks until the cluster answers. The old partitions are no fallback after a rest, because some brokers would create
+   * deleted ones again, and no consumer would read them. A lasting refusal ends the producer, as it would fail a new one.
+   */
+  async #recountUntilKnown(): Promise<void> {
+    const { lookup, waits } = this.#context;
+    const timer = new RetryTimer(this.#context, true);
+    while (!this.#closed) {
+      try {
+        return this.#resize(await lookup.partitionCount(this.#options.topic.toString(), true));
+      } catch (thrown) {
+        const error = toPulsarError(thrown);
+        // A producer that was open outlasts a renewal of its credentials.
+        if (!error.retryable && error.code !== "AuthenticationError") {
+          for (const partition of this.#partitions) partition.abort(error);
+          return;
+        }
+        await waits.pause(timer.nextMs(true, error), timer);
+      }
+    }
   }
 
   /** Keeps the partitions that the topic still has, and replaces all others. */
