@@ -2,8 +2,8 @@
 // stops it.
 import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { PulsarClient } from "@pulsewire/client";
-import { main } from "@pulsewire/server/cli";
+import { PulsarClient } from "../packages/client/src/index.ts";
+import { main } from "../packages/server/src/cli/main.ts";
 
 /**
  * Builds the web console if its sources have changed. The server does not wait for it: the page opens the console when

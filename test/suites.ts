@@ -1,63 +1,74 @@
 // The list of suites. `npm run suites`, vitest and `.ci/all` read it.
 import type { TestUserConfig } from "vitest/config";
 
-/** Returns a function that gives the paths of files and folders in a folder. Blanks separate their names. */
-const within =
-  (folder: string) =>
-  (names: string): string[] =>
-    names.split(" ").map((name) => `${folder}/${name}`);
-const client = within("packages/client/src");
-const server = within("packages/server/src");
-const packages = within("packages");
-const test = within("test");
-
-/** The subjects of a change, and their paths. A change needs each suite that names its subject in `after`. */
+/**
+ * The subjects of a change. Each has folders, and the names of its files and folders in them. A change needs the suites
+ * that name its subject in `after`.
+ */
 export const SUBJECTS = {
-  consumers: [
-    client("consuming rxjs nestjs transactions coordinators testing"),
-    test("scenario/contract releases/ordinary"),
-  ],
-  "producers, readers and connections": [
-    client("client.ts core calls producing reading table-view connection lookup context failover replication"),
-    client("auth crypto messages options errors kit observability opentelemetry"),
-    test("failures/faults failures/leaks"),
-  ],
-  authentication: [client("auth"), server("broker/auth")],
-  "the replacement for pulsar-client": [client("compat"), packages("pulsar-client"), test("interop/addon")],
-  schemas: [
-    client("schema avro protobuf"),
-    packages("schemas"),
-    server("broker/schemas"),
-    test("scenario/validators scenario/protobuf"),
-  ],
-  "the protocol and the runtime": [["protocol"], packages("runtime"), test("interop failures/hostile")],
-  brokers: [server("broker listeners start cluster metrics log"), test("interop/differential interop/broker-suite")],
-  storage: [
-    server("bookkeeper managed-ledger metadata cluster/data-folder"),
-    test("failures/crash failures/accidents"),
-  ],
-  "tiered storage": [server("offload managed-ledger/tiered")],
-  "scalable topics and regions": [client("scalable"), server("broker/scalable broker/features/replication regions")],
-  "admin routes": [client("admin"), server("admin stored-messages"), test("interop/admin")],
-  "the test kit": [server("testing control")],
-  simulations: [packages("simulator"), test("simulation")],
-  explore: [server("testing/explore"), test("scenario/explore")],
-  pitfalls: [server("pitfalls")],
-  profiles: [server("broker/settings/profiles.ts"), test("interop/profiles")],
-  commands: [server("cli cli.ts labs"), packages("tools workbench explain capacity"), test("commands")],
-  "the console and the gateway": [packages("console"), server("gateway"), test("packaging/browser")],
-  "exports, dependencies and the build": [
-    ["scripts", "package.json", "package-lock.json"],
-    client("index.ts browser.ts"),
-    server("index.ts"),
-    packages("client/api client/package.json server/api server/package.json"),
-    test("packaging releases"),
-  ],
-  "set-ups with other software": [test("packaging/production interop/frameworks")],
-  mutants: [test("support/mutants")],
-  examples: [["examples"], test("packaging/examples")],
-  "the manual": [["docs", "README.md"], test("docs")],
-} satisfies Record<string, string[][]>;
+  consumers: {
+    "packages/client/src": "consuming rxjs nestjs transactions coordinators testing",
+    test: "scenario/contract releases/ordinary",
+  },
+  "producers, readers and connections": {
+    "packages/client/src":
+      "client.ts core calls producing reading table-view connection lookup context failover replication auth crypto messages options errors kit observability opentelemetry",
+    test: "failures/faults failures/leaks",
+  },
+  authentication: { "packages/client/src": "auth", "packages/server/src": "broker/auth" },
+  "the replacement for pulsar-client": {
+    "packages/client/src": "compat",
+    packages: "pulsar-client",
+    test: "interop/addon",
+  },
+  schemas: {
+    "packages/client/src": "schema avro protobuf",
+    packages: "schemas",
+    "packages/server/src": "broker/schemas",
+    test: "scenario/validators scenario/protobuf",
+  },
+  "the protocol and the runtime": { ".": "protocol", packages: "runtime", test: "interop failures/hostile" },
+  brokers: {
+    "packages/server/src": "broker listeners start cluster metrics log",
+    test: "interop/differential interop/broker-suite",
+  },
+  storage: {
+    "packages/server/src": "bookkeeper managed-ledger metadata cluster/data-folder",
+    test: "failures/crash failures/accidents",
+  },
+  "tiered storage": { "packages/server/src": "offload managed-ledger/tiered" },
+  "scalable topics and regions": {
+    "packages/client/src": "scalable",
+    "packages/server/src": "broker/scalable broker/features/replication regions",
+  },
+  "admin routes": {
+    "packages/client/src": "admin",
+    "packages/server/src": "admin stored-messages",
+    test: "interop/admin",
+  },
+  "the test kit": { "packages/server/src": "testing control" },
+  simulations: { packages: "simulator", test: "simulation" },
+  explore: { "packages/server/src": "testing/explore", test: "scenario/explore" },
+  pitfalls: { "packages/server/src": "pitfalls" },
+  profiles: { "packages/server/src": "broker/settings/profiles.ts", test: "interop/profiles" },
+  commands: {
+    "packages/server/src": "cli cli.ts labs",
+    packages: "tools workbench explain capacity",
+    test: "commands",
+  },
+  "the console and the gateway": { packages: "console", "packages/server/src": "gateway", test: "packaging/browser" },
+  "exports, dependencies and the build": {
+    ".": "scripts package.json package-lock.json",
+    "packages/client/src": "index.ts browser.ts",
+    "packages/server/src": "index.ts",
+    packages: "client/api client/package.json server/api server/package.json",
+    test: "packaging releases",
+  },
+  "set-ups with other software": { test: "packaging/production interop/frameworks" },
+  mutants: { test: "support/mutants" },
+  examples: { ".": "examples", test: "packaging/examples" },
+  "the manual": { ".": "docs README.md", test: "docs" },
+};
 
 export type Subject = keyof typeof SUBJECTS;
 

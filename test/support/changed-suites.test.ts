@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { SUBJECTS } from "../suites.ts";
 import { root } from "./bundle.ts";
-import { commandsFor, filesWithoutSubject } from "./changed-suites.ts";
+import { commandsFor, filesWithoutSubject, pathsOf } from "./changed-suites.ts";
 
 it("names only paths that exist", () => {
-  const paths = Object.values(SUBJECTS).flat(2);
+  const paths = Object.keys(SUBJECTS).flatMap(pathsOf);
   expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 
@@ -34,6 +34,13 @@ it("selects the suites of the changed folders, each once", () => {
 
 it("selects nothing for a quick test, a file without a subject, or a folder that only starts like a listed one", () => {
   expect(commandsFor(["protocol/src/codec.test.ts", "LICENSE", "docs-old/a.md"])).toEqual([]);
+});
+
+it("selects the suites of outer folders for the product, but not for a test", () => {
+  expect(commandsFor(["packages/server/src/broker/settings/profiles.ts"])).toEqual(
+    expect.arrayContaining(["profiles", "differential"]),
+  );
+  expect(commandsFor(["test/interop/addon/program.ts"])).toEqual(["addon"]);
 });
 
 it("names the files that have no subject", () => {

@@ -1,16 +1,27 @@
 // Selects the suites that changed files need.
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { SUBJECTS, SUITES, type Subject } from "../suites.ts";
 import { root } from "./bundle.ts";
 
 const isIn = (file: string, path: string): boolean => file === path || file.startsWith(`${path}/`);
 
-/** Returns the subjects that a file or folder belongs to. Its path starts at the root of the repository. */
-export function subjectsOf(file: string): Subject[] {
-  const subjects = Object.keys(SUBJECTS) as Subject[];
-  return subjects.filter((subject) => SUBJECTS[subject].flat().some((path) => isIn(file, path)));
+/** Returns the files and folders of a subject, from the root of the repository. */
+export function pathsOf(subject: Subject): string[] {
+  return Object.entries(SUBJECTS[subject]).flatMap(([folder, names]) =>
+    names.split(" ").map((name) => posix.join(folder, name)),
+  );
+}
+
+function subjectsOf(file: string): Subject[] {
+  const matches = (Object.keys(SUBJECTS) as Subject[]).flatMap((subject) =>
+    pathsOf(subject).flatMap((path) => (isIn(file, path) ? { subject, path } : [])),
+  );
+  // The folder of one suite can contain those of others, which do not affect it.
+  const isOuter = (path: string): boolean =>
+    file.startsWith("test/") && matches.some((m) => m.path.length > path.length);
+  return matches.filter(({ path }) => !isOuter(path)).map(({ subject }) => subject);
 }
 
 /** Returns the files besides tests that belong to no subject. */
