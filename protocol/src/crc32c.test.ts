@@ -3,8 +3,8 @@ import { crc32c, loadVectors, VECTORS_BYTES_MAX } from "./crc32c.ts";
 import { createVectors } from "./crc32c-vectors.ts";
 
 /** One bit at a time, as the definition has it. */
-function bitwise(bytes: Uint8Array): number {
-  let c = ~0;
+function bitwise(bytes: Uint8Array, before = 0): number {
+  let c = ~before;
   for (const byte of bytes) {
     c ^= byte;
     for (let k = 0; k < 8; k++) c = c & 1 ? (c >>> 1) ^ 0x82f63b78 : c >>> 1;
@@ -38,9 +38,13 @@ describe("CRC-32C", () => {
   it("is correct for messages that are larger than the memory for vectors", () => {
     const all = Uint8Array.from({ length: 2 * VECTORS_BYTES_MAX + 300 }, (_, i) => (i * i * 31 + (i >> 5)) & 255);
     const before = crc32c(all, 0, 1000);
+    let expected = 0;
+    let from = 1;
     for (const more of [-1, 0, 1, 3, 127, 128, 400, VECTORS_BYTES_MAX]) {
       const end = 1 + VECTORS_BYTES_MAX + more;
-      expect(crc32c(all, 1, end)).toBe(bitwise(all.subarray(1, end)));
+      expected = bitwise(all.subarray(from, end), expected);
+      from = end;
+      expect(crc32c(all, 1, end)).toBe(expected);
     }
     expect(crc32c(all, 1000, all.length, before)).toBe(bitwise(all));
   });
@@ -48,9 +52,9 @@ describe("CRC-32C", () => {
   it("ignores the bytes before a message that ends with its array", () => {
     const all = Uint8Array.from({ length: 1700 }, (_, i) => (i * 29 + (i >> 4) + 1) & 255);
     for (const start of [1, 6, 15, 16, 17, 300, 1024, 1025]) {
-      for (let end = start; end < start + 600; end++) {
-        expect(crc32c(all.subarray(0, end), start)).toBe(bitwise(all.subarray(start, end)));
-      }
+      const expected = [0];
+      for (let at = start; at < start + 599; at++) expected.push(bitwise(all.subarray(at, at + 1), expected.at(-1)));
+      expect(expected.map((_, length) => crc32c(all.subarray(0, start + length), start))).toEqual(expected);
     }
   });
 

@@ -10,6 +10,8 @@ it("starts the oldest value whose key is free", () => {
     const lanes = new KeyLanes();
     const waiting = [];
     const running = [];
+    const found = [];
+    const expected = [];
     for (const [action, n] of steps) {
       if (action === "add") {
         waiting.push(item(n || undefined));
@@ -21,9 +23,10 @@ it("starts the oldest value whose key is free", () => {
         expect(lanes.next() === waiting[at]).toBe(true);
         if (at >= 0) running.push(...waiting.splice(at, 1));
       }
-      expect(lanes.waiting().map((value) => waiting.indexOf(value))).toEqual([...waiting.keys()]);
-      expect([lanes.waitingCount, lanes.isEmpty]).toEqual([waiting.length, waiting.length + running.length === 0]);
+      found.push([lanes.waiting().map((value) => waiting.indexOf(value)), lanes.waitingCount, lanes.isEmpty]);
+      expected.push([[...waiting.keys()], waiting.length, waiting.length + running.length === 0]);
     }
+    expect(found.join("\n")).toBe(expected.join("\n"));
   };
   fc.assert(fc.property(fc.array(step, { maxLength: 60, size: "max" }), check), { seed: 1 });
 });

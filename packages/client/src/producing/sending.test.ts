@@ -3,6 +3,9 @@ import { describe, expect, it } from "vitest";
 import { outcome, startFixture } from "../testing/fixture.ts";
 import { numbers, start } from "../testing/producer-fixture.ts";
 
+/** The broker's limit for a message. It is larger than a batch. */
+const SIZE_MAX = 200_000;
+
 describe("a message", () => {
   it("is rejected if `replicationClusters` is not an array of names", async () => {
     const { broker, producer } = await start();
@@ -17,7 +20,7 @@ describe("a message", () => {
 
 describe("a producer", () => {
   it("rejects a message that is too large without affecting the next one", async () => {
-    const { broker, producer, client } = await start({ maxPendingMessages: 1, batchingEnabled: false });
+    const { broker, producer, client } = await start({ maxPendingMessages: 1, batchingEnabled: false }, SIZE_MAX);
     const size = broker.maxMessageSize + 1;
     for (let i = 0; i < 3; i++) expect(await outcome(producer.send(new Uint8Array(size)))).toBe("MessageTooBig");
     expect(await outcome(producer.send("small"))).toBe("resolved");
@@ -27,7 +30,7 @@ describe("a producer", () => {
   it.each([true, false])(
     "rejects a message whose properties or key are too large, batching %s",
     async (batchingEnabled) => {
-      const { broker, producer, client } = await start({ batchingEnabled, batchingMaxMessages: 1 });
+      const { broker, producer, client } = await start({ batchingEnabled, batchingMaxMessages: 1 }, SIZE_MAX);
       const huge = "z".repeat(broker.maxMessageSize + 20_000);
       expect(await outcome(producer.send({ data: "x", properties: { huge } }))).toBe("MessageTooBig");
       expect(await outcome(producer.send({ data: "x", key: huge }))).toBe("MessageTooBig");
@@ -37,7 +40,7 @@ describe("a producer", () => {
   );
 
   it("rejects only the message with the large properties or key, not the rest of its batch", async () => {
-    const { broker, producer, client, clock } = await start({});
+    const { broker, producer, client, clock } = await start({}, SIZE_MAX);
     const huge = "z".repeat(broker.maxMessageSize + 20_000);
     const sends = [
       producer.send("before"),
@@ -99,13 +102,16 @@ describe("a producer", () => {
   });
 
   it("accepts a large message that compression makes small enough", async () => {
-    const { broker, producer } = await start({ compressionType: "ZLIB", batchingEnabled: false });
+    const { broker, producer } = await start({ compressionType: "ZLIB", batchingEnabled: false }, SIZE_MAX);
     expect(await outcome(producer.send(new Uint8Array(broker.maxMessageSize + 1)))).toBe("resolved");
     expect(broker.sent[0]?.entry.metadata.uncompressedSize).toBe(broker.maxMessageSize + 1);
   });
 
   it("rejects a message that is too large even after compression", async () => {
-    const { producer, broker, client, runtime } = await start({ compressionType: "ZLIB", batchingMaxMessages: 1 });
+    const { producer, broker, client, runtime } = await start(
+      { compressionType: "ZLIB", batchingMaxMessages: 1 },
+      SIZE_MAX,
+    );
     const noise = runtime.random.bytes(broker.maxMessageSize + 1);
     const [big, small] = [producer.send(noise), producer.send("small")];
     expect([await outcome(big), await outcome(small)]).toEqual(["MessageTooBig", "resolved"]);

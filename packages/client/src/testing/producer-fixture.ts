@@ -6,8 +6,9 @@ export interface WithProducer extends Fixture {
   producer: Producer;
 }
 
-export async function start(options: Partial<ProducerOptions> = {}): Promise<WithProducer> {
+export async function start(options: Partial<ProducerOptions> = {}, maxMessageSize?: number): Promise<WithProducer> {
   const fixture = await startFixture();
+  if (maxMessageSize !== undefined) fixture.broker.maxMessageSize = maxMessageSize;
   return { ...fixture, producer: await fixture.client.createProducer({ topic: "t", ...options }) };
 }
 

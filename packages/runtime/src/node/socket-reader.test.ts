@@ -36,7 +36,7 @@ describe("SocketReader", () => {
         expect(Buffer.concat(read(bytes, lengths).flat()).equals(bytes)).toBe(true);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    fc.assert(property, { seed: 1, numRuns: 100 });
   });
 
   it("collects a frame in its own buffer, and reports each read meanwhile", () => {

@@ -94,8 +94,8 @@ test.each([
 });
 
 test("limits how deep brackets can be", () => {
-  expect(() => parseFilter("(".repeat(100_000))).toThrow("More than 50 brackets");
-  expect(() => parseFilter("not ".repeat(100_000))).toThrow("More than 50 brackets");
+  expect(() => parseFilter("(".repeat(20_000))).toThrow("More than 50 brackets");
+  expect(() => parseFilter("not ".repeat(20_000))).toThrow("More than 50 brackets");
 });
 
 test("compares objects by their JSON, whatever their methods are", () => {

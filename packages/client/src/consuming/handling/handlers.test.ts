@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { CommandType } from "@pulsewire/protocol";
 import { deferred } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { FullClient } from "../../client.ts";
 import type { Message } from "../../messages/message.ts";
 import { acknowledging, mergeMapByKey, messages$ } from "../../rxjs/index.ts";
@@ -40,6 +40,8 @@ describe.each(WAYS)("the application's code in %s", (way) => {
     const broker = await FakeBroker.start(network);
     const client = new FullClient({ serviceUrl: broker.url }, { ...createNodeClientRuntime(), ...runtime });
     const storage = new AsyncLocalStorage<string>();
+    // Until then, it slows down each promise of all later test files.
+    onTestFinished(() => storage.disable());
     const seen: unknown[] = [];
     await storage.run("request", () => client.createProducer({ topic: "t" }));
     await storage.run("worker", () => consume(client, way, async () => void seen.push(storage.getStore())));

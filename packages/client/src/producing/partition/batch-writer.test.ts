@@ -47,7 +47,7 @@ describe("the batch writer", () => {
     fc.assert(
       fc.property(fc.array(message, { minLength: 1, maxLength: 8 }), fc.maxSafeNat(), (messages, sequenceId) => {
         const [written, generated] = both(messages as ProducerMessage[], sequenceId);
-        expect(written).toEqual(generated);
+        expect(Buffer.compare(written, generated)).toBe(0);
       }),
     );
   });

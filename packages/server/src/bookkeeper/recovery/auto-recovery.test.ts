@@ -240,7 +240,7 @@ describe("auto-recovery", () => {
 
   it("restores missing and damaged copies that the periodic check finds", async () => {
     const fixture = await RecoveryFixture.start(3);
-    fixture.recover({ auditorPeriodicCheckInterval: 3600 });
+    fixture.recover({ auditorPeriodicCheckInterval: 300 });
     const writer = await fixture.user.bookkeeper.createLedger({ ensembleSize: 3, writeQuorum: 3, ackQuorum: 2 });
     fixture.messenger.rule = (_from, to) => (to === "bookie-2" ? "lose" : "pass");
     const ignored = { onAcknowledged: () => undefined, onFailed: () => undefined };
@@ -249,7 +249,7 @@ describe("auto-recovery", () => {
     await writer.close();
     fixture.messenger.release();
     expect(await fixture.isWhole(writer.ledgerId)).toBe(false);
-    await fixture.clock.advance(3600_000);
+    await fixture.clock.advance(300_000);
     await fixture.until(() => fixture.isWhole(writer.ledgerId));
     await fixture.whole();
     expect(fixture.statistics.replication_worker_NUM_ENTRIES_WRITTEN).toBe(10);
