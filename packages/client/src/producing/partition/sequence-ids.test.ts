@@ -46,6 +46,19 @@ it("counts on from the highest own id", () => {
   expect([ids.hasOwnIds, ...ordersOf(ids, 10, 11), ids.assign({})]).toEqual([true, "uncertain", "rising", 11]);
 });
 
+it.each([
+  [[0], 1],
+  [[5], 6],
+  [[0, 1, 2], 3],
+  [[undefined, 1], 2],
+  [[5, 6], 7],
+  [[5, 5], 6],
+])("never repeats an own id: after %j comes %d", (given, next) => {
+  const ids = attached(-1);
+  for (const sequenceId of given) ids.assign({ sequenceId });
+  expect([ids.orderOf({}), ids.assign({}), ids.assign({})]).toEqual(["rising", next, next + 1]);
+});
+
 it("tells stored ids from sent and new ones", () => {
   const ids = attached(4, 6);
   expect(ordersOf(ids, 4, 5, 6, 7)).toEqual(["stored", "uncertain", "uncertain", "rising"]);
