@@ -1,0 +1,567 @@
+import { deferred, ManualClock } from "@pulsewire/runtime";
+import { NEVER, of, throwError } from "rxjs";
+import { describe, expect, it, vi } from "vitest";
+import { TimeoutError } from "../../errors/errors.ts";
+import { FinalError } from "../../errors/final-error.ts";
+import { asLateSend } from "../../errors/outage.ts";
+import { UnavailableError } from "../../errors/unavailable-error.ts";
+import { Stalls } from "../../observability/stalls.ts";
+import { raise, start as startConsumer } from "../../testing/consumer-fixture.ts";
+import { isSettled } from "../../testing/fixture.ts";
+import { OutageGate } from "./outage-gate.ts";
+import { reportedOutage } from "./outage-report.ts";
+
+const BAD = new Error("bad message");
+const REFUSED = new Error("ECONNREFUSED");
+const FINAL = new FinalError("never");
+const down = (retryAfterMs?) => new UnavailableError("down", { retryAfterMs });
+
+/** Drives a gate as workers do. Without `random`, the waits have no jitter. */
+function gateWith(breaker, { random = 0, deadLetterPolicy } = {}) {
+  const clock = new ManualClock();
+  const lines = [];
+  const stalls = new Stalls(clock, { write: (line) => lines.push(line) > 0 });
+  const workers = { hasWork: true, isDraining: false, waiting: [], wakes: 0 };
+  const options = { subscription: "s", deadLetterPolicy };
+  const owner = { base: "t", options, messages: workers, observer: { traceOf: ({ messageId }) => messageId } };
+  const messageOf = (messageId, key?) => ({
+    topic: "t",
+    messageId,
+    key,
+    data: new Uint8Array(),
+    properties: {},
+    entry: { owner },
+  });
+  const gate = new OutageGate({
+    context: { stalls, runtime: { clock, random: { float: () => random } } },
+    breaker,
+    concurrency: 1,
+    isolated: (call) => call(),
+    wake: () => workers.wakes++,
+    waiting: () => workers.waiting.length,
+    hasWork: () => workers.hasWork,
+    messages: () => workers.waiting,
+  });
+  const failed = new Set();
+  const start = (id = "a", { key, attempt = 1, orderedByKey } = {}) => {
+    const loan = { hasFailed: failed.has(id), processor: { orderedByKey } };
+    return { message: messageOf(id, key), loan, attempt, isRetry: loan.hasFailed, serial: gate.onStarted(loan) };
+  };
+  const fail = async (error, call = start()) => {
+    failed.add(call.message.messageId);
+    const outage = (await gate.onFailure(call, error, false)) ?? gate.guess(call, error);
+    if (outage === undefined) gate.onEnded(call, true);
+    return outage;
+  };
+  /** Returns whether an untried and a failed message may start. */
+  const admits = () => [false, true].map((hasFailed) => gate.room > 0 && gate.mayStart({ hasFailed }));
+  /** Checks that the workers are woken for one failed message after exactly this time. */
+  const expectTurnIn = async (ms) => {
+    await clock.advance(ms - 1);
+    const { wakes } = workers;
+    expect(admits()[1], `before ${ms} ms`).toBe(false);
+    await clock.advance(1);
+    expect([admits()[1], gate.room, workers.wakes], `after ${ms} ms`).toEqual([true, 1, wakes + 1]);
+  };
+  const reasons = () => stalls.list().map(({ kind, reason }) => `${kind}: ${reason}`);
+  return { clock, gate, stalls, lines, workers, messageOf, start, fail, admits, expectTurnIn, reasons };
+}
+
+describe("a reported outage", () => {
+  it("is not made of other errors, however many", async () => {
+    const { gate, start, fail, admits } = gateWith(false);
+    for (const id of "abcdefghijklaa") expect(await fail(REFUSED, start(id))).toBeUndefined();
+    expect([gate.isOn, gate.hasFailedProbe, gate.isProbing, gate.room]).toEqual([false, false, false, Infinity]);
+    expect(admits()).toEqual([true, true]);
+  });
+
+  it("has turns that are ever further apart, up to 15 s", async () => {
+    const { gate, fail, expectTurnIn } = gateWith(false);
+    for (const ms of [100, 100, 200, 400, 800, 1600, 3200, 6400, 12_800, 15_000, 15_000]) {
+      expect([await fail(down()), gate.room, gate.isSuspected, gate.hasFailedProbe]).toEqual([{}, 0, false, false]);
+      await expectTurnIn(ms);
+    }
+  });
+
+  it("shortens a wait by up to a tenth", async () => {
+    const { clock, fail, expectTurnIn } = gateWith(false, { random: 0.5 });
+    await fail(down());
+    await clock.advance(2000);
+    await fail(down());
+    await expectTurnIn(1900);
+  });
+
+  it("waits for the latest time that an error has asked for", async () => {
+    const { clock, start, fail, expectTurnIn, reasons } = gateWith(false);
+    const calls = [start("a"), start("b"), start("c")];
+    await fail(down(60_000), calls[0]);
+    await clock.advance(1000);
+    await fail(down(10), calls[1]);
+    await fail(down(), calls[2]);
+    expect(reasons()).toEqual([expect.stringMatching(/^outage: the consumer of s pauses for 59000 ms and .*down/)]);
+    await expectTurnIn(59_000);
+  });
+
+  it("is logged in the trace of its failure, and makes the client unready from 5 s until it ends", async () => {
+    const { clock, gate, stalls, lines, start, fail, reasons } = gateWith(false);
+    await fail(down());
+    expect([lines[0].inTrace, stalls.isUnready]).toEqual(["a", false]);
+    expect(reasons()).toEqual([expect.stringMatching(/pauses and tries one .* unavailable/)]);
+    await clock.advance(40_000);
+    expect(stalls.isUnready).toBe(true);
+    gate.onSuccess(start());
+    expect([reasons(), lines.at(-1).text]).toEqual([[], expect.stringContaining("subscription s resumes")]);
+  });
+
+  it("ends with the success of a call that has started after the latest report, and of no earlier one", async () => {
+    const { clock, gate, workers, start, fail, expectTurnIn } = gateWith(false);
+    const calls = [start("a"), start("b"), start("c")];
+    await fail(down(1000), calls[0]);
+    gate.onSuccess(calls[2]);
+    await fail(BAD, calls[1]);
+    gate.onEnded(calls[2], false);
+    await expectTurnIn(1000);
+    gate.onSuccess(start());
+    await clock.settle();
+    expect([gate.isOn, workers.wakes, clock.pendingTimers]).toEqual([false, 2, 0]);
+  });
+
+  it("ends if the message of a turn fails for a reason of its own", async () => {
+    const { gate, fail } = gateWith(false);
+    await fail(down());
+    expect([await fail(BAD), gate.isOn]).toEqual([undefined, false]);
+  });
+
+  it("has the next turn soon if a call gives its message back, and after 15 s if it hangs", async () => {
+    const { gate, start, fail, expectTurnIn } = gateWith(false);
+    await fail(down(5000));
+    await expectTurnIn(5000);
+    gate.onEnded(start(), false);
+    await expectTurnIn(100);
+    start("untried");
+    await expectTurnIn(15_000);
+  });
+
+  it("ends once a turn has stayed unused and no message is left", async () => {
+    const { clock, gate, workers, fail, expectTurnIn } = gateWith(false);
+    workers.hasWork = false;
+    await fail(down());
+    await expectTurnIn(100);
+    workers.hasWork = true;
+    await clock.advance(15_000);
+    workers.hasWork = false;
+    await clock.advance(14_999);
+    expect(gate.isOn).toBe(true);
+    await clock.advance(1);
+    expect(gate.isOn).toBe(false);
+  });
+
+  it.each([true, false])("outlasts a consumer that leaves only if work is left: %s", async (hasWork) => {
+    const { clock, gate, workers, fail } = gateWith(false);
+    await fail(down(1000));
+    workers.hasWork = hasWork;
+    gate.onLeaving();
+    await clock.advance(999);
+    expect(gate.room).toBe(0);
+    await clock.advance(1);
+    expect(gate.isOn).toBe(hasWork);
+  });
+
+  it.each(["before", "after"])("lasts without timers or stalls if the workers stop %s it begins", async (order) => {
+    const { clock, gate, start, fail, reasons } = gateWith(false);
+    if (order === "before") gate.stop();
+    await fail(down());
+    await clock.advance(100);
+    if (order === "after") gate.stop();
+    expect([gate.room, clock.pendingTimers]).toEqual([0, 0]);
+    gate.onLeaving();
+    gate.onSuccess(start());
+    expect([gate.isOn, gate.room, clock.pendingTimers, reasons()]).toEqual([true, 0, 0, []]);
+  });
+
+  it("can come from a call after its time limit, and then explains timeouts for two minutes", async () => {
+    const { clock, gate, start, reasons } = gateWith(false);
+    const timeout = () => gate.onFailure(start(), BAD, true);
+    await clock.advance(100_000);
+    gate.onLateFailure(start(), BAD);
+    expect(gate.isOn).toBe(false);
+    gate.onLateFailure(start(), down());
+    expect(reasons()).toEqual([expect.stringContaining("unavailable")]);
+    await clock.advance(119_999);
+    expect([gate.onFailure(start(), BAD, false), timeout()]).toEqual([undefined, {}]);
+    await clock.advance(1);
+    expect(timeout()).toBeUndefined();
+    gate.onLateFailure(start(), down());
+    gate.onSuccess(start());
+    expect(timeout()).toBeUndefined();
+  });
+
+  it("explains no timeout if it was reported in time", async () => {
+    const { gate, start, fail } = gateWith(false);
+    await fail(down());
+    expect(gate.onFailure(start(), BAD, true)).toBeUndefined();
+  });
+
+  it.each([true, false])("includes a send that has timed out only with a circuit breaker: %s", async (breaker) => {
+    const [early, late] = [gateWith(breaker), gateWith(breaker)];
+    await early.fail(asLateSend(new Error("late")));
+    late.gate.onLateFailure(late.start(), asLateSend(new Error("late")));
+    expect([early.gate.isOn, late.gate.isOn]).toEqual([breaker, breaker]);
+  });
+
+  const CONFLICT = new Error("wrapped", { cause: { code: "TransactionConflict" } });
+  const LATE = new Error("wrapped", { cause: new TimeoutError("late") });
+  const AFTER_OUTAGE = { failure: { detail: { isOutage: true } } };
+  const waited = (hasWaited, more?) => ({ hasWaitedHalfOf: (limitMs) => hasWaited && limitMs === 1000, ...more });
+
+  it.each([
+    [true, "a call that waits for its transaction to open", BAD, {}, true],
+    [true, "a transaction that has met an outage", BAD, { managed: waited(false, { isInOutage: true }) }],
+    [true, "the application's own such transaction", BAD, { pending: { transaction: { isInOutage: true } } }],
+    [true, "a conflict with a transaction that an outage has left open", CONFLICT, AFTER_OUTAGE],
+    [true, "a time limit that was spent waiting for the cluster", undefined, { managed: waited(true) }],
+    [true, "a timeout after such a wait", LATE, { managed: waited(true) }],
+    [true, "a transaction that has expired in such a wait", BAD, { managed: waited(true, { mayHaveExpired: true }) }],
+    [false, "another error after such a wait", BAD, { managed: waited(true) }],
+    [false, "a time limit that the handler has spent itself", undefined, { managed: waited(false) }],
+    [false, "a time limit without a transaction", undefined, {}],
+    [false, "a conflict after an ordinary failure", CONFLICT, { failure: {} }],
+    [false, "another error after an outage", BAD, AFTER_OUTAGE],
+    [false, "a final error in an outage of the cluster", FINAL, { managed: { isInOutage: true } }],
+    [false, "a late send", asLateSend(new Error("late")), {}],
+  ])("is %s for %s", (isOutage, _, error, loan, awaitsTransaction?) => {
+    const call = { message: { entry: {} }, loan, limitMs: 1000, awaitsTransaction };
+    expect(reportedOutage(call, error)).toEqual(isOutage ? {} : undefined);
+  });
+});
+
+describe("a probe", () => {
+  /** Each call of the probe lasts until the test answers it. */
+  function withProbe() {
+    const probes = [];
+    const probe = ({ signal }) => {
+      probes.push({ signal, ...deferred() });
+      return probes.at(-1).promise;
+    };
+    const f = gateWith({ probe, probeTimeoutMs: 10_000 });
+    const answer = (result) => {
+      probes.at(-1).resolve(result);
+      return f.clock.settle();
+    };
+    const pause = async () => Promise.all([f.fail(BAD), answer(false)]);
+    return { ...f, probes, answer, pause };
+  }
+
+  it.each([
+    ...[undefined, null, 0, "", Number.NaN, true].map((result) => [
+      `returns ${result === "" ? "an empty text" : result}`,
+      () => result,
+      false,
+    ]),
+    ["resolves with nothing", async () => undefined, false],
+    ["emits 0", () => of(0), false],
+    ["returns false", () => false, true],
+    ["resolves with false", async () => false, true],
+    ["emits false", () => of(false), true],
+    ["throws", raise, true],
+    ["rejects without an error", () => Promise.reject(), true],
+    ["emits an error", () => throwError(() => BAD), true],
+    ["never emits", () => NEVER, true],
+  ])("fails only with false, an error or a timeout: one that %s", async (_, probe, isOutage) => {
+    const { clock, gate, fail } = gateWith({ probe, probeTimeoutMs: 50 });
+    const [outage] = await Promise.all([fail(BAD), clock.advance(50)]);
+    expect([outage, gate.isOn, gate.hasFailedProbe]).toEqual([isOutage ? {} : undefined, isOutage, isOutage]);
+  });
+
+  it("is not asked about an error that speaks for itself", async () => {
+    const { fail, probes } = withProbe();
+    expect([await fail(FINAL), await fail(down()), probes]).toEqual([undefined, {}, []]);
+  });
+
+  it("answers the failures during a successful call with one more call", async () => {
+    const { clock, gate, fail, probes, answer } = withProbe();
+    const [first, ...later] = [fail(BAD), fail(BAD), fail(BAD)];
+    expect([probes.length, gate.isProbing]).toEqual([1, true]);
+    await answer(true);
+    expect([await isSettled(first), await isSettled(later[0]), probes.length]).toEqual([true, false, 2]);
+    await answer(true);
+    expect(await Promise.all([first, ...later])).toEqual([undefined, undefined, undefined]);
+    expect([probes.length, gate.isProbing, clock.pendingTimers]).toEqual([2, false, 0]);
+  });
+
+  it.each([
+    ["fails", (f) => f.answer(false), false],
+    ["exceeds its time limit", (f) => f.clock.advance(10_000), true],
+    ["is cut off by a drain", (f) => f.gate.onLeaving(), true],
+    ["is cut off by a stop", (f) => f.gate.stop(), true],
+  ])("excuses the failures that wait for the next call too if a call %s", async (_, end, isAborted) => {
+    const f = withProbe();
+    const outages = [];
+    for (let i = 0; i < 3; i++) void f.fail(BAD).then((outage) => outages.push(outage));
+    await end(f);
+    await f.clock.settle();
+    expect([outages, f.probes.map(({ signal }) => signal.aborted)]).toEqual([[{}, {}, {}], [isAborted]]);
+  });
+
+  it("gives a failure after an outage an answer of its own", async () => {
+    const { clock, gate, fail, answer } = withProbe();
+    await Promise.all([fail(BAD), fail(BAD), answer(false)]);
+    await clock.advance(100);
+    await answer(true);
+    expect([gate.isOn, (await Promise.all([fail(BAD), answer(true)]))[0]]).toEqual([false, undefined]);
+  });
+
+  it("is called once for the failures of a batch", async () => {
+    const { gate, start, probes, answer } = withProbe();
+    const batch = {};
+    const answers = [gate.onFailure(start(), BAD, false, batch), gate.onFailure(start(), BAD, false, batch)];
+    await answer(true);
+    expect([await isSettled(answers[1]), probes.length]).toEqual([true, 1]);
+  });
+
+  it.each(["drains", "has stopped"])("is not called for a consumer that %s", async (state) => {
+    const { gate, workers, fail, probes } = withProbe();
+    if (state === "drains") workers.isDraining = true;
+    else gate.stop();
+    expect([await fail(BAD), probes]).toEqual([{}, []]);
+  });
+
+  it("takes the turns of its outage, in which no message starts and no failure counts", async () => {
+    const { clock, gate, start, fail, probes, answer, pause, reasons } = withProbe();
+    const running = [start("b"), start("c")];
+    await pause();
+    expect(await fail(BAD, running[0])).toEqual({});
+    for (const [index, ms] of [100, 100, 200, 400].entries()) {
+      await clock.advance(ms - 1);
+      // This report neither moves the turn nor replaces the reason.
+      await fail(down(), running[1]);
+      expect([probes.length, gate.room]).toEqual([index + 1, 0]);
+      expect(reasons()).toEqual([expect.stringMatching(/pauses, because its probe fails.*returned false/)]);
+      await clock.advance(1);
+      await answer(ms === 400);
+    }
+    expect([gate.isOn, reasons()]).toEqual([false, []]);
+  });
+
+  it("does not end an outage that an error has reported meanwhile", async () => {
+    const { gate, fail, answer } = withProbe();
+    await Promise.all([fail(BAD), fail(down()), answer(true)]);
+    expect([gate.isOn, gate.hasFailedProbe]).toEqual([true, false]);
+  });
+
+  it.each([
+    [100, false],
+    [101, true],
+  ])("that succeeds while an error has asked for %d ms keeps the pause: %s", async (ms, isOn) => {
+    const { clock, gate, start, fail, probes, answer, pause } = withProbe();
+    const running = start("b");
+    await pause();
+    await clock.advance(100);
+    await fail(down(ms), running);
+    await answer(true);
+    await clock.advance(100);
+    expect([gate.isOn, probes.length]).toEqual([isOn, 2]);
+    await clock.advance(1);
+    expect(probes.length).toBe(isOn ? 3 : 2);
+  });
+
+  it("is postponed by an error that asks for a wait", async () => {
+    const { clock, start, fail, probes, pause } = withProbe();
+    const running = start("b");
+    await pause();
+    await fail(down(3000), running);
+    await clock.advance(2999);
+    expect(probes).toHaveLength(1);
+  });
+
+  it("has no say after its time limit", async () => {
+    const { clock, gate, fail, probes, reasons } = withProbe();
+    void fail(BAD);
+    await clock.advance(9999);
+    expect(gate.isOn).toBe(false);
+    await clock.advance(1);
+    expect(reasons()).toEqual([expect.stringContaining("the probe did not finish within 10000 ms")]);
+    await clock.advance(100);
+    probes[0].resolve(true);
+    await clock.settle();
+    expect([gate.isOn, gate.isProbing]).toEqual([true, true]);
+  });
+
+  it.each([
+    [true, "resumes"],
+    [false, "has not resumed"],
+  ])("is a stall after 5 s, which ends with its answer %s", async (result, text) => {
+    const { clock, lines, fail, answer, reasons } = withProbe();
+    void fail(BAD);
+    await clock.advance(5000);
+    expect(reasons()).toEqual(["slowHandler: the consumer of s waits for its probe"]);
+    await answer(result);
+    expect([reasons().length, lines.at(-1).text]).toEqual([result ? 0 : 1, expect.stringContaining(text)]);
+  });
+
+  it("is called again for the other consumers if one leaves during an outage", async () => {
+    const { clock, gate, probes, pause, reasons } = withProbe();
+    await pause();
+    await clock.advance(6000);
+    expect(reasons()).toHaveLength(1);
+    gate.onLeaving();
+    await clock.advance(100);
+    expect(probes.map(({ signal }) => signal.aborted)).toEqual([false, true, false]);
+  });
+
+  it("lets run go on after an outage that several handlers have met at once", async () => {
+    const { broker, clock, consumer } = await startConsumer({ type: "Shared" });
+    let isDown = true;
+    const stored = [];
+    const probe = vi.fn(async () => (isDown ? raise() : 0));
+    const handle = (message) => (isDown ? raise() : stored.push(message.text()));
+    void consumer.run(handle, { concurrency: 3, circuitBreaker: { probe } });
+    await clock.advance(0);
+    for (const [entryId, text] of ["a", "b", "c"].entries()) broker.deliver({ entryId, texts: [text] });
+    await clock.advance(500);
+    isDown = false;
+    await clock.advance(1000);
+    expect(stored.sort()).toEqual(["a", "b", "c"]);
+  });
+});
+
+describe("a suspicion", () => {
+  async function suspecting() {
+    const f = gateWith(true);
+    await f.clock.advance(100_000);
+    expect([await f.fail(REFUSED), f.gate.isOn, await f.fail(REFUSED)]).toEqual([undefined, false, {}]);
+    return f;
+  }
+
+  it("starts one untried message at a time, and failed ones only in their turns", async () => {
+    const { gate, start, fail, admits, expectTurnIn, reasons } = await suspecting();
+    expect([gate.isSuspected, reasons()]).toEqual([true, [expect.stringContaining("messages keep failing")]]);
+    expect(admits()).toEqual([true, false]);
+    const untried = start("b");
+    expect(admits()).toEqual([false, false]);
+    await fail(REFUSED, untried);
+    expect(admits()).toEqual([true, false]);
+    gate.onEnded(start("c"), false);
+    expect(admits()).toEqual([true, false]);
+    await expectTurnIn(100);
+    const retry = start("a");
+    expect(admits()).toEqual([true, false]);
+    await fail(REFUSED, retry);
+    await expectTurnIn(100);
+  });
+
+  it("starts another untried message after a turn if one hangs", async () => {
+    const { start, admits, expectTurnIn } = await suspecting();
+    start("hangs");
+    await expectTurnIn(100);
+    start("a");
+    expect(admits()).toEqual([true, false]);
+  });
+
+  it("ends with any later success, also of a call that has started before the latest failure", async () => {
+    const { gate, start, fail } = await suspecting();
+    const slow = start("b");
+    await fail(REFUSED);
+    gate.onSuccess(slow);
+    expect([gate.isOn, await fail(BAD, start("c"))]).toEqual([false, undefined]);
+  });
+
+  it("ends when the failures no longer look like an outage, but not with a final error", async () => {
+    const { gate, fail, expectTurnIn } = await suspecting();
+    expect([await fail(FINAL), gate.isOn]).toEqual([undefined, true]);
+    await expectTurnIn(100);
+    for (let i = 0; i < 11; i++) await fail(BAD);
+    expect([gate.isOn, await fail(BAD), gate.isOn]).toEqual([true, undefined, false]);
+  });
+
+  it("restarts its backoff for each of five different errors", async () => {
+    const { clock, fail, expectTurnIn } = await suspecting();
+    for (const [text, ms] of [
+      ["ECONNREFUSED", 1000],
+      ["starting", 100],
+      ["recovering", 100],
+      ["read-only", 100],
+      ["full", 100],
+      ["a sixth", 1100],
+    ]) {
+      await clock.advance(1000);
+      await fail(new Error(text));
+      await expectTurnIn(ms);
+    }
+  });
+
+  it("makes the client unready only from 5 s to 30 s", async () => {
+    const { clock, stalls } = await suspecting();
+    const states = [];
+    for (const ms of [4999, 1, 24_999, 1]) states.push(await clock.advance(ms).then(() => stalls.isUnready));
+    expect(states).toEqual([false, true, true, false]);
+  });
+
+  it("starts only five untried messages a second once a hundred could not connect", async () => {
+    const { clock, gate, workers, start, fail, admits } = await suspecting();
+    for (let id = 2; id <= 100; id++) {
+      expect(admits()[0]).toBe(true);
+      await fail(REFUSED, start(`m${id}`));
+    }
+    await fail(REFUSED);
+    expect(admits()[0]).toBe(true);
+    await fail(BAD, start("slowly"));
+    expect(gate.room).toBe(0);
+    await clock.advance(199);
+    const { wakes } = workers;
+    expect(admits()).toEqual([false, true]);
+    await clock.advance(1);
+    expect([admits()[0], workers.wakes]).toEqual([true, wakes + 1]);
+    start("last");
+    gate.stop();
+    expect(clock.pendingTimers).toBe(0);
+  });
+
+  it("does not count the failures of the calls that were running at a report, but those of later ones", async () => {
+    const { gate, start, fail } = gateWith(true);
+    const [reporting, running] = [start("a"), start("b")];
+    await fail(down(), reporting);
+    expect([await fail(BAD, running), gate.isSuspected]).toEqual([{}, false]);
+    expect([await fail(BAD, start("c")), gate.isOn]).toEqual([undefined, false]);
+  });
+
+  it.each([
+    [true, "an untried message waits", { attempt: 3 }, [["b"]]],
+    [true, "one of its key waits, without an order", { attempt: 3, key: "k" }, [["b", "k"]]],
+    [
+      true,
+      "one of another key waits",
+      { attempt: 3, key: "k", orderedByKey: true },
+      [
+        ["c", "k"],
+        ["b", "j"],
+      ],
+    ],
+    [true, "neither has a key", { attempt: 3, orderedByKey: true }, [["b"]]],
+    [false, "it has attempts left", { attempt: 2 }, [["b"]]],
+    [false, "only a failed message waits", { attempt: 3 }, [["failed"]]],
+    [false, "the untried one waits behind it", { attempt: 3, key: "k", orderedByKey: true }, [["b", "k"]]],
+    [
+      false,
+      "it waits behind a failed one",
+      { attempt: 3, orderedByKey: true },
+      [
+        ["failed", "j"],
+        ["b", "j"],
+      ],
+    ],
+  ])("postpones a dead letter (%s) if %s", async (isUndecided, _, call, waiting) => {
+    const { gate, workers, messageOf, start, fail } = gateWith(true, { deadLetterPolicy: { maxRedeliverCount: 2 } });
+    await fail(BAD, start("failed"));
+    workers.waiting = waiting.map(([id, key]) => messageOf(id, key));
+    expect([await fail(BAD, start("a", call)), gate.isOn]).toEqual([isUndecided ? { isUndecided } : undefined, false]);
+  });
+
+  it("postpones no dead letter once a later message has succeeded", async () => {
+    const { gate, workers, messageOf, start, fail } = gateWith(true, { deadLetterPolicy: { maxRedeliverCount: 1 } });
+    await fail(BAD);
+    gate.onSuccess(start("good"));
+    workers.waiting = [messageOf("b")];
+    expect(await fail(BAD, start("a", { attempt: 2 }))).toBeUndefined();
+  });
+});
