@@ -88,6 +88,8 @@ export class FakeBroker {
   readonly sent: Sent[] = [];
   /** Whether the broker confirms messages automatically. */
   autoReceipts = true;
+  /** Whether the broker answers the checks of positions as for an empty topic, without scripts and records. */
+  hidesChecks = true;
   lastSequenceId = -1;
   maxMessageSize: number = 5 * 1024 * 1024;
   #nextEntryId = 0;
@@ -193,7 +195,7 @@ export class FakeBroker {
   }
 
   #onFrame(connection: FakeConnection, command: Command, entry: Uint8Array | undefined): void {
-    if (this.#isCheck(command)) return void this.#answer(connection, command);
+    if (this.hidesChecks && this.#isCheck(command)) return void this.#answer(connection, command);
     this.#received.push(command);
     if (command.type === CommandType.SEND && entry !== undefined) this.#onSend(command.body, entry);
     if (this.#scripts.get(command.type)?.(command.body, connection, entry) === true) return;
