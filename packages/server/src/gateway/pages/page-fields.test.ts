@@ -1,8 +1,14 @@
 import { readFileSync } from "node:fs";
-import { CommandType, ProducerAccessMode, REPLICATOR_PREFIX } from "@pulsewire/protocol";
+import {
+  CommandType,
+  PENDING_ACK_SUFFIX,
+  ProducerAccessMode,
+  REPLICATOR_PREFIX,
+  SOURCE_POSITION,
+} from "@pulsewire/protocol";
 import protobuf from "protobufjs";
 import { expect, it } from "vitest";
-import { confineCommand, confineConnect } from "./confine.ts";
+import { confine, confineCommand, confineConnect } from "./confine.ts";
 import { PAGE_COMMANDS, PAGE_FIELDS } from "./page-fields.ts";
 import { ANONYMOUS } from "./page-identity.ts";
 import { PAGE_DEFAULTS } from "./page-rules.ts";
@@ -10,7 +16,17 @@ import { PAGE_DEFAULTS } from "./page-rules.ts";
 const rules = { ...PAGE_DEFAULTS, subscriptions: ["other", "page-*"] };
 const command = (type, body) => ({ type: CommandType[type], body });
 const subscribe = (subscription, body) => command("SUBSCRIBE", { topic: "t", subscription, ...body });
-const page = { rules, identity: ANONYMOUS, random: { bytes: () => [1] }, schemas: { forConsumer: () => undefined } };
+const page = {
+  rules,
+  identity: ANONYMOUS,
+  clock: { now: () => 100_000 },
+  random: { bytes: () => [1, 171] },
+  schemas: { forConsumer: () => undefined, forMessages: () => undefined },
+};
+const OWN = `page-${ANONYMOUS.id}-`;
+/** Confines a message that has the required fields of any message. */
+const confined = (name, fields, more?) =>
+  confine(name, { subscription: "other", producerName: "p", publishTime: 0, ...fields }, { ...page, ...more });
 
 function forbiddenIn(sent, rules) {
   try {
@@ -65,6 +81,16 @@ it.each([
   ["a shared producer", command("PRODUCER", { topic: "a__b", initialSubscriptionName: "page-1" })],
   ["a message without a transaction", command("SEND", { txnidLeastBits: undefined })],
   ["a namespace that starts like a system topic", command("LOOKUP", { topic: "persistent://a/__b/c" })],
+  ["a name of 256 characters", command("PRODUCER", { topic: "t", producerName: OWN + "a".repeat(256) })],
+  ["shared access", command("PRODUCER", { topic: "t", producerAccessMode: ProducerAccessMode.Shared })],
+  ["one message that is no marker", command("SEND", { numMessages: 1, marker: false })],
+  ["the id of a chunk", command("SEEK", { messageId: { firstChunkMessageId: {} } })],
+  [
+    "the ids next to the reserved ones",
+    command("CLOSE_PRODUCER", { producerId: 2 ** 52 - 1, requestId: 2 ** 52 + 2 ** 36 }),
+  ],
+  ["empty fields of a proxy", command("LOOKUP", { topic: "t", originalPrincipal: "" })],
+  ["a subscription that only resembles a reserved one", subscribe(`page-1-page-${ANONYMOUS.id}-x`)],
 ])("allows %s", (_, allowed) => {
   expect(forbiddenIn(allowed, rules)).toBeUndefined();
 });
@@ -84,6 +110,14 @@ it.each([
   ["256 characters", command("PRODUCER", { topic: "t", producerName: "a".repeat(257) })],
   ["exclusive access", command("PRODUCER", { topic: "t", producerAccessMode: ProducerAccessMode.WaitForExclusive })],
   ["the name of a replicator", command("PRODUCER", { topic: "t", producerName: `${REPLICATOR_PREFIX}.east` })],
+  ["the name of a replicator", command("PRODUCER", { topic: "t", producerName: `${OWN}${REPLICATOR_PREFIX}.east` })],
+  ["the system topic", command("LOOKUP", { topic: `t-s${PENDING_ACK_SUFFIX}` })],
+  ["reserved even", subscribe("pulsar.dedup")],
+  ["reserved even", subscribe(`${REPLICATOR_PREFIX}.east`)],
+  ["an empty batch", command("SEND", { numMessages: 0 })],
+  ["markers", command("SEND", { marker: true })],
+  ["replicated messages", command("SEND", { messageId: {} })],
+  ["nested ids", command("ACK", { messageId: [{}, { firstChunkMessageId: { firstChunkMessageId: {} } }] })],
 ])("refuses %s", (reason, refused) => {
   expect(forbiddenIn(refused, rules)).toContain(reason);
 });
@@ -95,4 +129,81 @@ it("refuses a page that connects for another role", () => {
 it("renames every non-durable subscription, and no durable one", () => {
   const nameOf = (durable) => confineCommand(subscribe("other", { durable }), page).body.subscription;
   expect([false, true].map(nameOf)).toEqual([`other-page-${ANONYMOUS.id}`, "other"]);
+});
+
+/** Returns each message and field of the table whose field has such a name. */
+const fieldsLike = (pattern) =>
+  Object.entries(PAGE_FIELDS).flatMap(([name, rows]) =>
+    Object.keys(rows).flatMap((field) => (pattern.test(field) ? [[name, field]] : [])),
+  );
+
+it.each([
+  [/^topic$/, "__change_events", "the system topic"],
+  [/^(requestId|producerId)$/, 2 ** 52 + 2 ** 36 - 1, "the reserved id"],
+  [/^(original|proxyVersion)/, "admin", "a proxy"],
+  [/^txnid/, 0, "transactions"],
+])("checks the fields %s in every message", (pattern, value, reason) => {
+  expect.hasAssertions();
+  for (const [name, field] of fieldsLike(pattern))
+    expect(() => confined(name, { [field]: value }), `${name}.${field}`).toThrow(reason);
+});
+
+it("removes what only brokers may set, and what pages cannot use", () => {
+  const removed = fieldsLike(/^(authoritative|assignedBroker.*|topicEpoch|txnEnabled)$/);
+  for (const [name, field] of [...removed, ["CommandGetOrCreateSchema", "producerName"]])
+    expect(confined(name, { [field]: 1 }), name).not.toHaveProperty(field);
+  expect(confined("CommandFlow", { messagePermits: 0, unknown: 1 })).toStrictEqual({ messagePermits: 0 });
+});
+
+it.each([
+  ["p", `${OWN}p`, true],
+  [`${OWN}p`, `${OWN}p`, true],
+  [`page-${"f".repeat(24)}-p`, `${OWN}p`, true],
+  ["", `${OWN}01ab`, false],
+  [undefined, `${OWN}01ab`, false],
+])("gives the producer %j a name of its page", (producerName, own, isProvided) => {
+  expect(confined("CommandProducer", { producerName, userProvidedProducerName: true })).toEqual({
+    producerName: own,
+    userProvidedProducerName: isProvided,
+  });
+});
+
+it("replicates the state of durable subscriptions only", () => {
+  const replicates = (durable) =>
+    confined("CommandSubscribe", { durable, replicateSubscriptionState: true }).replicateSubscriptionState;
+  expect([undefined, true, false].map(replicates)).toEqual([true, true, undefined]);
+});
+
+const CHUNK = { uuid: "u", chunkId: 0, numChunksFromMsg: 2, totalChunkMsgSize: 2 };
+
+it.each([
+  ["replicated", { properties: [{ key: "a" }, { key: SOURCE_POSITION }] }],
+  ["an empty batch", { numMessagesInBatch: 0 }],
+  ["a batch in chunks", { ...CHUNK, numMessagesInBatch: 1 }],
+  ["compacted", { compactedBatchIndexes: [0] }],
+  ["a chunk without", { ...CHUNK, uuid: undefined }],
+  ["a chunk without", { ...CHUNK, chunkId: undefined }],
+  ["a chunk without", { ...CHUNK, totalChunkMsgSize: 1 }],
+  ["a chunk without", { ...CHUNK, totalChunkMsgSize: undefined }],
+])("refuses metadata: %s (%#)", (reason, metadata) => {
+  expect(() => confined("MessageMetadata", metadata)).toThrow(reason);
+});
+
+it.each([
+  [{ publishTime: 40_000 }, {}],
+  [{ publishTime: 160_000 }, {}],
+  [{ publishTime: 39_999 }, { publishTime: 100_000 }],
+  [{ numChunksFromMsg: 1, numMessagesInBatch: 1, properties: [{ key: "a", value: "1@t" }] }, {}],
+  [CHUNK, { uuid: `${OWN}p-u` }],
+  [{ uuid: `${OWN}p-0` }, {}],
+  [{ uuid: `${OWN}pq-0` }, { uuid: `${OWN}p-${OWN}pq-0` }],
+  [{ schemaVersion: [0] }, { schemaVersion: undefined }],
+])("passes the metadata %j with the changes %j", (given, changes) => {
+  const metadata = { publishTime: 100_001, ...given };
+  expect(confined("MessageMetadata", metadata)).toEqual({ ...metadata, producerName: `${OWN}p`, ...changes });
+});
+
+it("limits the delay of delayed messages only", () => {
+  const metadata = confined("MessageMetadata", {}, { rules: { delayMsMax: 0 } });
+  expect(metadata).not.toHaveProperty("deliverAtTime");
 });
