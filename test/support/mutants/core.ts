@@ -43,6 +43,17 @@ const AREAS: Record<string, readonly string[]> = {
     `${RUNTIME}/node/masked-frames.ts`,
     "protocol/src/websocket-extension.ts",
   ],
+  outages: [`${CLIENT}/consuming/engine/outage-`, `${CLIENT}/errors/outage.ts`],
+  "position-check": [
+    `${CLIENT}/consuming/partition/position/position-check.ts`,
+    `${CLIENT}/consuming/partition/position/look.ts`,
+    `${CLIENT}/consuming/partition/position/reactions.ts`,
+    `${CLIENT}/consuming/partition/position/reader-guard.ts`,
+    `${CLIENT}/consuming/partition/position/durable-guard.ts`,
+    `${CLIENT}/consuming/partition/position/jumps.ts`,
+  ],
+  shutdown: [`${CLIENT}/core/shutdown.ts`, `${CLIENT}/consuming/consumer-shutdown.ts`, `${CLIENT}/context/deadline.ts`],
+  pages: [`${SERVER}/gateway/pages/`],
 };
 
 function sourcesAt(start: string): string[] {
