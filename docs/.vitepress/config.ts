@@ -107,6 +107,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
     collapsed: true,
     items: pages("labs", [
       ["Failures to try", "overview"],
+      ["The life of an entry", "life-of-an-entry"],
       ["Zombie broker", "zombie-broker"],
       ["Metadata store degraded", "metadata-degraded"],
       ["Storage pinned by one message", "storage-pinned"],

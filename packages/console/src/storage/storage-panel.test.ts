@@ -1,6 +1,7 @@
 import type { CursorStats } from "@pulsewire/client/admin";
 import { expect, test } from "vitest";
 import type { StoredLedger } from "../cluster/topics/ledgers.ts";
+import { latestEntries } from "./entry-grid.tsx";
 import { pinnedText } from "./storage-panel.tsx";
 
 const ledger = (ledgerId: number, entries: number): StoredLedger => ({ ledgerId, entries }) as StoredLedger;
@@ -16,4 +17,10 @@ test("names the subscription that keeps old ledgers", () => {
     "All subscriptions have acknowledged everything.",
   );
   expect(pinnedText({ ledgers, cursors: {} })).toBe("No subscription needs these messages.");
+});
+
+test("draws the last twelve confirmed entries, and the first four that wait", () => {
+  expect(latestEntries({ lastConfirmed: -1, waiting: 0 })).toEqual([]);
+  expect(latestEntries({ lastConfirmed: 1, waiting: 1 })).toEqual([0, 1, 2]);
+  expect(latestEntries({ lastConfirmed: 99, waiting: 5000 })).toEqual(Array.from({ length: 16 }, (_, i) => 88 + i));
 });

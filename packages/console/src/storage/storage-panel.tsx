@@ -6,6 +6,8 @@ import { type Fragment, type StoredLedger, type TopicStorage, useStorage } from 
 import { usePartition } from "../topics/partition-choice.tsx";
 import { bytes, count, countOf } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
+import { useViewState } from "../views/view-state.tsx";
+import { EntryGrid } from "./entry-grid.tsx";
 
 /** Number of ledgers that are drawn. The oldest ones are summed up. */
 const LEDGERS_MAX = 60;
@@ -15,19 +17,38 @@ export function StoragePanel({ topic }: { topic: TopicRef }): ReactNode {
   const { partition, choice } = usePartition(topic);
   return (
     <Loaded answer={useStorage(partition)} what="The storage of the topic">
-      {(storage) => (
-        <section className="card" aria-label="Ledgers">
-          <header>
-            <h2>{countOf(storage.ledgers.length, "ledger")}</h2>
-            {choice}
-            <span className="soft">{pinnedText(storage)}</span>
-          </header>
-          <Ledgers storage={storage} />
-          <Legend storage={storage} />
-        </section>
-      )}
+      {(storage) => <Storage storage={storage} choice={choice} />}
     </Loaded>
   );
+}
+
+function Storage({ storage, choice }: { storage: TopicStorage; choice: ReactNode }): ReactNode {
+  const down = useDownBookies(storage.bookies);
+  const [chosen, choose] = useViewState("ledger");
+  const placed = storage.ledgers.filter(isPlaced);
+  const drawn =
+    placed.find(({ ledgerId }) => String(ledgerId) === chosen) ??
+    placed.findLast(({ lastConfirmed, waiting }) => lastConfirmed >= 0 || waiting > 0) ??
+    placed.at(-1);
+  return (
+    <>
+      {drawn !== undefined && <EntryGrid ledger={drawn} down={down} choice={choice} />}
+      <section className="card" aria-label="Ledgers">
+        <header>
+          <h2>{countOf(storage.ledgers.length, "ledger")}</h2>
+          {drawn === undefined && choice}
+          <span className="soft">{pinnedText(storage)}</span>
+        </header>
+        <Ledgers storage={storage} down={down} chosen={chosen} choose={choose} />
+        <Legend storage={storage} down={down} />
+      </section>
+    </>
+  );
+}
+
+/** Returns whether the cluster says where the entries of a ledger are. The bookies delete a ledger after its offload. */
+function isPlaced({ fragments, quorums }: StoredLedger): boolean {
+  return fragments.length > 0 && quorums !== undefined;
 }
 
 /** Says which subscription keeps the oldest ledger from being deleted. */
@@ -44,8 +65,15 @@ export function pinnedText({ ledgers, cursors }: Pick<TopicStorage, "ledgers" | 
   return `The subscription ${slowest.name} still needs ${pinned.length === ledgers.length ? "all of them" : `the last ${count(pinned.length)}`}.`;
 }
 
-function Ledgers({ storage: { ledgers, bookies } }: { storage: TopicStorage }): ReactNode {
-  const down = useDownBookies(bookies);
+interface LedgersProps {
+  storage: TopicStorage;
+  down: ReadonlySet<string>;
+  /** The id of the ledger whose entries are drawn. If it is empty, they are those of the newest ledger. */
+  chosen: string;
+  choose: (ledgerId: string) => void;
+}
+
+function Ledgers({ storage: { ledgers, bookies }, down, chosen, choose }: LedgersProps): ReactNode {
   const shown = ledgers.slice(-LEDGERS_MAX);
   const left = ledgers.length - shown.length;
   return (
@@ -60,6 +88,15 @@ function Ledgers({ storage: { ledgers, bookies } }: { storage: TopicStorage }): 
           {ledger.fragments.map((fragment) => (
             <FragmentRow key={fragment.firstEntryId} fragment={fragment} bookies={bookies} down={down} />
           ))}
+          {isPlaced(ledger) && (
+            <button
+              type="button"
+              aria-pressed={chosen === String(ledger.ledgerId)}
+              onClick={() => choose(chosen === String(ledger.ledgerId) ? "" : String(ledger.ledgerId))}
+            >
+              Entries<span className="hidden"> of ledger {ledger.ledgerId}</span>
+            </button>
+          )}
         </li>
       ))}
     </ul>
@@ -89,6 +126,7 @@ function FragmentRow({ fragment: { firstEntryId, bookies: copies }, bookies, dow
   const text = `From entry ${firstEntryId} on ${copies.join(", ")}`;
   return (
     <div className="fragment" role="img" aria-label={text} title={text}>
+      <span className="soft">from {count(firstEntryId)}</span>
       {bookies.map((bookie) => (
         <i key={bookie} className={copies.includes(bookie) ? (down.has(bookie) ? "missing" : "on") : ""} />
       ))}
@@ -102,9 +140,8 @@ function useDownBookies(bookies: readonly string[]): ReadonlySet<string> {
   return new Set(bookies.filter((id) => data?.stoppedBookies.includes(id)));
 }
 
-function Legend({ storage: { bookies, ledgers } }: { storage: TopicStorage }): ReactNode {
-  const down = useDownBookies(bookies);
-  const copies = ledgers.at(-1)?.copies;
+function Legend({ storage: { bookies, ledgers }, down }: Pick<LedgersProps, "storage" | "down">): ReactNode {
+  const copies = ledgers.at(-1)?.quorums?.write;
   if (ledgers.every(({ fragments }) => fragments.length === 0)) {
     return <p className="legend">This cluster does not say which bookies store the ledgers.</p>;
   }

@@ -2,7 +2,7 @@ import type { LabMetric } from "./lab-world.ts";
 import { shortTime } from "./numbers.ts";
 import type { StepReport } from "./run-lab.ts";
 
-/** Describes a step as text: what happens, the claims about the outcome, the changed metrics, and the log. */
+/** Describes a step as text: what happens, the claims about the outcome, its picture, the changed metrics, and the log. */
 export function describeStep(step: StepReport, metrics: readonly LabMetric[]): string {
   const width = Math.max(...metrics.map(({ name }) => name.length));
   const changes = metrics.flatMap(({ name }, i) => {
@@ -12,6 +12,7 @@ export function describeStep(step: StepReport, metrics: readonly LabMetric[]): s
   return [
     step.text,
     ...step.claims.map((claim) => (claim.holds ? `   ✓ ${claim.text}` : `   ✗ ${claim.text}: ${claim.found}`)),
+    ...step.picture.map((line) => `     ${line}`),
     `   ${"time".padEnd(width)}  ${shortTime(step.fromMs)} → ${shortTime(step.toMs)}`,
     ...changes,
     ...step.log.map((line) => `   ${line}`),

@@ -1,4 +1,5 @@
 import { ackHoles } from "./ack-holes.ts";
+import { lifeOfAnEntry } from "./life-of-an-entry.ts";
 import { metadataDegraded } from "./metadata-degraded.ts";
 import { replicationLag } from "./replication-lag.ts";
 import type { Lab } from "./run-lab.ts";
@@ -20,4 +21,5 @@ export const LABS: readonly Lab[] = [
   tooFewBookies,
   replicationLag,
   slowBookie,
+  lifeOfAnEntry,
 ];

@@ -4,11 +4,13 @@ import { LedgerMetadataStore } from "../bookkeeper/index.ts";
 import type { Broker } from "../broker/broker.ts";
 import type { PersistentTopic } from "../broker/topic/persistent-topic.ts";
 import type { ClusterFaults } from "../cluster/faults/contracts.ts";
+import type { InternalClusterOptions } from "../cluster/options/resolved-options.ts";
 import { RunningCluster } from "../cluster/running-cluster.ts";
 import { MovableClock } from "../control/movable-clock.ts";
 import { loggerOf } from "../log/levels.ts";
 import { startTestCluster } from "../testing/start-test-cluster.ts";
 import type { TestCluster, TestClusterOptions, VirtualTime } from "../testing/test-cluster.ts";
+import type { LedgerCopies } from "./draw-ledger.ts";
 import type { LabWorld } from "./lab-world.ts";
 
 /** A cluster with virtual time and without ports. */
@@ -27,7 +29,9 @@ export class LabCluster implements LabWorld {
     this.client = test.createClient({ logger: loggerOf(() => undefined) });
   }
 
-  static async start(options: TestClusterOptions = {}): Promise<LabCluster> {
+  static async start(
+    options: TestClusterOptions & Pick<InternalClusterOptions, "offloadStoreFor"> = {},
+  ): Promise<LabCluster> {
     const test = await startTestCluster({ clock: "virtual", network: "memory", pulsarVersion: "none", ...options });
     if (!(test.cluster instanceof RunningCluster)) throw new TypeError("a lab needs a cluster in this process");
     return new LabCluster(test, test.cluster);
@@ -43,6 +47,11 @@ export class LabCluster implements LabWorld {
 
   get faults(): ClusterFaults {
     return this.#cluster.faults;
+  }
+
+  /** The ids of the bookies. */
+  get bookies(): string[] {
+    return this.#cluster.bookies.map(({ id }) => id);
   }
 
   /** Stops time, or lets it pass again. While it is stopped, only `advance` moves it. */
@@ -66,10 +75,33 @@ export class LabCluster implements LabWorld {
   /** Returns the bookies that store the current ledger of a topic. */
   async bookiesOf(broker: number, topic: string): Promise<readonly string[]> {
     const { ledgers } = this.topicAt(broker, topic).ledger;
-    const { metadata } = await new LedgerMetadataStore(this.#cluster.metadata.session()).read(
-      ledgers.at(-1)?.ledgerId ?? 0,
-    );
-    return metadata.fragments.at(-1)?.bookies ?? [];
+    return (await this.#fragmentsOf(ledgers.at(-1)?.ledgerId ?? 0)).at(-1)?.bookies ?? [];
+  }
+
+  /** Asks the storage of each bookie for the first entries of a ledger. The first broker must have loaded the topic. */
+  async copiesOf(topic: string, ledgerId: number, count: number): Promise<LedgerCopies> {
+    const nodes = this.#cluster.bookies;
+    const entries: string[][] = [];
+    for (let entryId = 0; entryId < count; entryId++) {
+      const found = await Promise.all(nodes.map(({ bookie }) => bookie.storage.read(ledgerId, entryId)));
+      entries.push(this.bookies.filter((_, index) => typeof found[index] === "object"));
+    }
+    const info = this.topicAt(0, topic).ledger.ledgers.find((ledger) => ledger.ledgerId === ledgerId);
+    return {
+      entries,
+      fragments: info?.offload?.bookkeeperDeleted ? [] : await this.#fragmentsOf(ledgerId),
+      lastConfirmed: (info?.entries ?? 0) - 1,
+      dead: nodes.filter(({ bookie }) => bookie.killed).map(({ id }) => id),
+    };
+  }
+
+  async #fragmentsOf(ledgerId: number): Promise<LedgerCopies["fragments"]> {
+    return (await new LedgerMetadataStore(this.#cluster.metadata.session()).read(ledgerId)).metadata.fragments;
+  }
+
+  /** Starts one more bookie. */
+  async addBookie(): Promise<void> {
+    await this.#cluster.addBookie();
   }
 
   /** Returns the texts of all stored messages of a topic, oldest first. */

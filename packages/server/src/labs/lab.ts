@@ -15,9 +15,11 @@ export interface LabStep<State> {
   readonly text: string;
   /** Lets it happen, and returns statements about the outcome. */
   run(state: State, watch: LabWatch): Promise<readonly Claim[]>;
+  /** Returns the lines of a picture of the outcome. */
+  draw?(state: State): Promise<readonly string[]>;
 }
 
-/** A failure of a Pulsar cluster, step by step. */
+/** A failure or a mechanism of a Pulsar cluster, step by step. */
 export interface LabDefinition<World extends LabWorld, State> {
   readonly name: string;
   readonly title: string;

@@ -10,6 +10,8 @@ export interface StepReport {
   readonly fromMs: number;
   readonly toMs: number;
   readonly claims: readonly Claim[];
+  /** The lines of a picture of the outcome, if the step has one. */
+  readonly picture: readonly string[];
   /** What the cluster logged during the step. Each line starts with its level. */
   readonly log: readonly string[];
   /** The values of the metrics before and after the step. */
@@ -62,13 +64,14 @@ async function runLab<World extends LabWorld, State>(
   const watch = new LabWatch(world, metrics);
   const reports: StepReport[] = [];
   let last = await watch.sample();
-  for (const { text, run } of steps) {
+  for (const { text, run, draw } of steps) {
     const before = last;
     const [claims, end] = await watch.step(() => run(state, watch));
     last = end;
     const values = watch.samples.slice(watch.samples.indexOf(before)).map((sample) => sample.values);
     const report = {
       ...{ text, fromMs: before.atMs, toMs: last.atMs, claims, before: before.values, after: last.values },
+      picture: (await draw?.(state)) ?? [],
       log: lines.splice(0),
       highest: metrics.map((_, i) => Math.max(...values.map((sample) => sample[i] ?? 0))),
     };

@@ -6,6 +6,8 @@ import { createLab, type Lab } from "./run-lab.ts";
 
 const DELAY_MS = 500;
 const MINUTES = 5;
+const SPECULATIVE_MS = 100;
+const TOPIC = "persistent://public/default/orders";
 
 interface State {
   readonly cluster: LabCluster;
@@ -24,7 +26,7 @@ async function longestSendMs({ cluster, producer }: State, watch: LabWatch): Pro
   return longestMs;
 }
 
-/** One slow bookie of three does not slow down producers, and two do. */
+/** One slow bookie of three does not slow down producers, and two do, until speculative writes replace them. */
 export const slowBookie: Lab = createLab<LabCluster, State>({
   name: "slow-bookie",
   title: "Slow bookie",
@@ -33,9 +35,10 @@ export const slowBookie: Lab = createLab<LabCluster, State>({
     { name: "pulsar_storage_write_latency", meaning: "average time to publish a message in µs", as: "mean" },
     { name: "pulsar_in_messages_total", meaning: "messages since the start" },
   ],
-  start: (logger) => LabCluster.start({ logger }),
+  start: (logger) =>
+    LabCluster.start({ logger, settings: { bookkeeperClientSpeculativeWriteTimeoutInMillis: SPECULATIVE_MS } }),
   async prepare(cluster) {
-    const producer = await cluster.client.createProducer({ topic: "orders", batchingEnabled: false });
+    const producer = await cluster.client.createProducer({ topic: TOPIC, batchingEnabled: false });
     // Time only moves in this lab's steps, so that a busy computer does not change the latencies.
     cluster.stopTime(true);
     return { cluster, producer, faults: [] };
@@ -63,7 +66,27 @@ export const slowBookie: Lab = createLab<LabCluster, State>({
       },
     },
     {
-      text: "Both bookies are fast again.",
+      text: `Two spare bookies join. With speculative writes, the broker gives up a bookie after ${SPECULATIVE_MS} ms, and writes to a spare one.`,
+      async run(state, watch) {
+        const { cluster } = state;
+        const slow = cluster.bookies.slice(0, 2);
+        await watch.passUntil(Promise.all(slow.map(() => cluster.addBookie())));
+        const firstMs = await longestSendMs(state, watch);
+        const stillUsed = (await cluster.bookiesOf(0, TOPIC)).filter((bookie) => slow.includes(bookie));
+        return [
+          between(
+            `the first message waits for about ${SPECULATIVE_MS} ms`,
+            firstMs,
+            SPECULATIVE_MS,
+            2 * SPECULATIVE_MS,
+          ),
+          expecting("the ledger continues without the slow bookies", stillUsed, []),
+          expecting("later messages are confirmed at once", await longestSendMs(state, watch), 0),
+        ];
+      },
+    },
+    {
+      text: "Both slow bookies are fast again.",
       async run(state, watch) {
         for (const fault of state.faults) fault[Symbol.dispose]();
         await watch.pass(1, 60_000);

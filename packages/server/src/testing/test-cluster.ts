@@ -319,6 +319,7 @@ export function checkedTestOptions(
   const hidden = [
     "metadataFor",
     "storageFor",
+    "offloadStoreFor",
     ...((options as ClusterOptions | null)?.runtime === undefined ? ["runtime"] : []),
   ];
   checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES], hidden);

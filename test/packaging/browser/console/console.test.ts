@@ -106,6 +106,45 @@ it("the console shows the disk use of each bookie", async () => {
   await view.isAccessible("the disk use");
 });
 
+it.runIf(runsAll)("the console draws where the bookies store the latest entries, and which ones wait", async () => {
+  // The paused bookies stay in the ensemble for as long as the browser needs.
+  const settings = { bookkeeperClientTimeoutInSeconds: 600 };
+  await using cluster = await startWithControl({ bookies: 6, ensembleSize: 5, writeQuorum: 3, settings });
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  const producer = await client.createProducer({ topic: "orders", batchingEnabled: false, sendTimeoutMs: 0 });
+  const { ledgerId } = await producer.send("0");
+  const holdersOf = (entryId) =>
+    cluster.bookies.filter(({ bookie }) => typeof bookie.storage.read(ledgerId, entryId) === "object");
+  await expect.poll(() => holdersOf(0).length, { timeout: 30_000 }).toBe(3);
+  const full = holdersOf(0)[0].id;
+  await cluster.faults.bookie(full).fill();
+  for (let i = 1; i < 11; i++) await producer.send(`${i}`);
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  await view.open("topic/storage?topic=public/default/orders");
+  const grid = view.page.getByRole("region", { name: "Latest entries" });
+  await grid.getByRole("rowheader", { name: "10 LAC" }).waitFor();
+  expect(await grid.getByText(/Fragment from entry/).count()).toBe(2);
+  const bookies = (await grid.locator("thead th").allTextContents()).slice(1);
+  for (const entryId of [0, 6, 7, 8, 9, 10]) {
+    const row = grid.getByRole("row").filter({ hasText: new RegExp(`^${entryId} (LAC)?$`) });
+    const marks = await row.locator("td").evaluateAll((cells) => cells.map((cell) => cell.childElementCount > 0));
+    expect(bookies.filter((_, at) => marks[at]).sort()).toEqual(holdersOf(entryId).map(({ id }) => id));
+  }
+  const pauses = cluster.bookies.map(({ id }) => cluster.faults.bookie(id).pause());
+  const sends = Promise.all([producer.send("11"), producer.send("12")]);
+  await view.shows("2 entries wait for confirmation");
+  await view.isAccessible("the latest entries");
+  for (const pause of pauses) pause[Symbol.dispose]();
+  await sends;
+  await grid.getByRole("rowheader", { name: "12 LAC" }).waitFor();
+  await new PulsarAdmin({ serviceUrl: cluster.adminUrl }).subscriptions.create("orders", "s", "earliest");
+  await new PulsarAdmin({ serviceUrl: cluster.adminUrl }).topics.unload("orders");
+  await producer.send("in the next ledger");
+  await grid.getByRole("rowheader", { name: "0 LAC", exact: true }).waitFor();
+  await view.page.getByRole("button", { name: `Entries of ledger ${ledgerId}` }).click();
+  await grid.getByRole("rowheader", { name: "12 LAC" }).waitFor();
+});
+
 describe("browsing", () => {
   const cluster = forSuite(() => startCluster());
   const client = forSuite(async () => new PulsarClient({ serviceUrl: cluster().serviceUrl }));

@@ -1,6 +1,6 @@
 import type { InternalStats } from "@pulsewire/client/admin";
 import { adminPath } from "@pulsewire/protocol/rest-paths";
-import { ledgerSizes } from "@pulsewire/workbench/topics/positions";
+import { ledgerSizes, parsePosition } from "@pulsewire/workbench/topics/positions";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 
@@ -18,8 +18,12 @@ export interface StoredLedger {
   readonly isOpen: boolean;
   readonly isOffloaded: boolean;
   readonly isUnderReplicated: boolean;
-  /** The number of copies of each entry. Undefined if the cluster does not say. */
-  readonly copies: number | undefined;
+  /** The number of bookies, of copies of each entry, and of copies that confirm it. Undefined if the cluster does not say. */
+  readonly quorums: { readonly ensemble: number; readonly write: number; readonly ack: number } | undefined;
+  /** The id of the last confirmed entry, or -1. */
+  readonly lastConfirmed: number;
+  /** The number of entries that the broker has accepted after that one. */
+  readonly waiting: number;
   readonly fragments: readonly Fragment[];
 }
 
@@ -32,24 +36,46 @@ export function fragmentsIn(metadata: string): Fragment[] {
   }));
 }
 
+function quorumsIn(metadata: string): StoredLedger["quorums"] {
+  const sizeOf = (name: string): number => Number(new RegExp(`\\b${name}Size=(\\d+)`).exec(metadata)?.[1]);
+  const quorums = { ensemble: sizeOf("ensemble"), write: sizeOf("writeQuorum"), ack: sizeOf("ackQuorum") };
+  return Object.values(quorums).some(Number.isNaN) ? undefined : quorums;
+}
+
 /** Returns the ledgers of a topic, oldest first. */
 export function storedLedgers(stats: InternalStats): StoredLedger[] {
   const sizes = ledgerSizes(stats);
+  const last = parsePosition(stats.lastConfirmedEntry);
   return stats.ledgers.map((ledger, index) => {
     const metadata = String(ledger.metadata ?? "");
     const isOpen = index === stats.ledgers.length - 1 && stats.state === "LedgerOpened";
-    const copies = /writeQuorumSize=(\d+)/.exec(metadata)?.[1];
+    const entries = sizes[index]?.entries ?? 0;
+    // Pulsar counts the entries of the open ledger before they are confirmed.
+    const otherwise = isOpen ? -1 : entries - 1;
     return {
       ledgerId: ledger.ledgerId,
-      entries: sizes[index]?.entries ?? 0,
+      entries,
       sizeBytes: isOpen ? stats.currentLedgerSize : ledger.size,
       isOpen,
       isOffloaded: ledger.offloaded,
       isUnderReplicated: ledger.underReplicated === true,
-      copies: copies === undefined ? undefined : Number(copies),
+      quorums: quorumsIn(metadata),
+      lastConfirmed: last?.ledgerId === ledger.ledgerId ? last.entryId : otherwise,
+      waiting: isOpen ? Number(stats.pendingAddEntriesCount ?? 0) : 0,
       fragments: fragmentsIn(metadata),
     };
   });
+}
+
+export function fragmentOf({ fragments }: Pick<StoredLedger, "fragments">, entryId: number): Fragment | undefined {
+  return fragments.findLast(({ firstEntryId }) => firstEntryId <= entryId);
+}
+
+/** Returns the bookies to which BookKeeper writes an entry: consecutive ones of its fragment, from the one at the entry's id. */
+export function bookiesOfEntry(ledger: Pick<StoredLedger, "fragments" | "quorums">, entryId: number): string[] {
+  const bookies = fragmentOf(ledger, entryId)?.bookies ?? [];
+  const length = Math.min(ledger.quorums?.write ?? 0, bookies.length);
+  return Array.from({ length }, (_, i) => bookies[(entryId + i) % bookies.length] as string);
 }
 
 export interface TopicStorage {

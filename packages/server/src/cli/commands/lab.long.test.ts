@@ -7,7 +7,7 @@ import { runCli } from "../cli-fixture.ts";
 it("lists the labs without a name", async () => {
   const [code, output] = await runCli("lab");
   expect(code).toBe(0);
-  expect(output.split("\n")).toHaveLength(7);
+  expect(output.split("\n")).toHaveLength(8);
   expect(output).toMatch(/^zombie-broker +A broker pauses/);
 });
 
