@@ -18,6 +18,7 @@ export const OUTAGES: readonly Scenario[] = [
   },
   {
     name: "makes no dead letter in an outage with a circuit breaker",
+    slowWays: ["run", "runBatches", "listener", "NestJS", "RxJS"],
     applies: ({ has }) => has("pauses"),
     async play(scene) {
       await scene.sendBatch("abcdefghijkl");

@@ -12,7 +12,7 @@ export interface Scenario<Given = Circumstances> {
   readonly name: string;
   readonly partitions?: number;
   readonly namespace?: Namespace;
-  /** The ways in that wait for a periodic check. On our server, they get a virtual clock. */
+  /** The ways in that wait for a periodic check or a long delay. On our server, they get a virtual clock. */
   readonly slowWays?: readonly string[];
   /** Whether it also runs through the ways that only add an order to another one. */
   readonly dependsOnOrder?: boolean;
