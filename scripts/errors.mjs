@@ -1,13 +1,12 @@
 // Writes the sections of docs/reference/errors.md from the docstrings of the client's error codes.
 //   npm run generate -- errors   updates the page
 //   npm run check -- errors      fails if it is out of date
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { folderOf, root } from "./packages.mjs";
+import { writePageEnd } from "./generated-files.mjs";
+import { folderOf } from "./packages.mjs";
 
 const SECTIONS = { ClientErrorCode: "Errors of the client", ServerErrorName: "Errors of the broker" };
-const PAGE = join(root, "docs", "reference", "errors.md");
-const MARKER = "<!-- npm run generate -- errors writes the rest of this page. -->\n";
 
 const source = readFileSync(join(folderOf("client"), "src", "errors", "error-codes.ts"), "utf8");
 
@@ -22,10 +21,4 @@ function entriesOf(type) {
 }
 
 const sections = Object.entries(SECTIONS).map(([type, heading]) => `\n## ${heading}\n${entriesOf(type).join("")}`);
-const page = readFileSync(PAGE, "utf8");
-const text = page.split(MARKER)[0] + MARKER + sections.join("");
-if (!process.argv.includes("--check")) writeFileSync(PAGE, text);
-else if (text !== page) {
-  console.error(`${PAGE} differs from the error codes. Run: npm run generate -- errors`);
-  process.exitCode = 1;
-}
+writePageEnd("errors", "docs/reference/errors.md", sections.join(""));

@@ -3,11 +3,12 @@
 // descriptions from the docstrings of their types.
 //   npm run generate -- settings   updates the page
 //   npm run check -- settings      fails if it is out of date
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import ts from "typescript";
-import { folderOf, root } from "./packages.mjs";
+import { docstringOf, writeGenerated, writePageEnd } from "./generated-files.mjs";
+import { folderOf } from "./packages.mjs";
 
 /** The heading for each type of settings, in the order of the page. */
 const SECTIONS = {
@@ -29,9 +30,6 @@ const SECTIONS = {
   AutoRecoverySettings: "Auto-recovery",
   BookieSettings: "Bookies on disk",
 };
-const PAGE = join(root, "docs", "reference", "settings.md");
-const DESCRIPTIONS = join(folderOf("server"), "src", "cli", "settings", "descriptions.json");
-const MARKER = "<!-- npm run generate -- settings writes the rest of this page. -->\n";
 const INT_MAX = 2 ** 31 - 1;
 /** A default that depends on the cluster. It replaces the value of the table. */
 const CONDITIONAL_DEFAULT = / Default: (\w+ if [^.]+)\./;
@@ -78,13 +76,9 @@ function shownValues({ kind, min, max, of, offBelowMin }) {
 
 /** Removes the sentence with the default from a docstring, unless it says more than the value. */
 function descriptionOf(member) {
-  const docstring = ts.getTextOfJSDocComment(ts.getJSDocCommentsAndTags(member).at(-1)?.comment);
-  if (docstring === undefined) throw new Error(`The setting ${member.name.getText()} has no docstring`);
-  return docstring
-    .replaceAll(/\s+/g, " ")
+  return docstringOf(member)
     .replace(/ Default: (?:`[^`]*`|[-\w,.]*\w)\.(?= |$)/, "")
-    .replace(/ Default: (-?\d), (no \w+|never)\./, " $1 means $2.")
-    .replaceAll("|", "\\|");
+    .replace(/ Default: (-?\d), (no \w+|never)\./, " $1 means $2.");
 }
 
 const descriptions = {};
@@ -104,14 +98,9 @@ const sections = Object.entries(SECTIONS).map(([type, heading]) => {
   return `\n## ${heading}\n\n| setting | default | values | description |\n|---|---|---|---|\n${tables.get(type).join("\n")}\n`;
 });
 const sorted = Object.fromEntries(Object.entries(descriptions).sort(([a], [b]) => (a < b ? -1 : 1)));
-const files = [
-  [PAGE, readFileSync(PAGE, "utf8").split(MARKER)[0] + MARKER + sections.join("")],
-  [DESCRIPTIONS, `${JSON.stringify(sorted, undefined, 2)}\n`],
-];
-for (const [path, text] of files) {
-  if (!process.argv.includes("--check")) writeFileSync(path, text);
-  else if (text !== readFileSync(path, "utf8")) {
-    console.error(`${path} differs from the settings in the code. Run: npm run generate -- settings`);
-    process.exitCode = 1;
-  }
-}
+writePageEnd("settings", "docs/reference/settings.md", sections.join(""));
+writeGenerated(
+  "settings",
+  "packages/server/src/cli/settings/descriptions.json",
+  `${JSON.stringify(sorted, undefined, 2)}\n`,
+);

@@ -13,6 +13,7 @@ const WRITERS = {
   api: "node scripts/api.mjs",
   manifest: "node scripts/manifest.mjs",
   settings: "node --conditions=source --import tsx scripts/settings.mjs",
+  options: "node --import tsx scripts/client-options.mjs",
   errors: "node scripts/errors.mjs",
 };
 

@@ -122,6 +122,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
     collapsed: true,
     items: pages("reference", [
       ["Features", "features"],
+      ["Options", "client-options"],
       ["Errors", "errors"],
       ["Guarantees", "guarantees"],
       ["Producers", "producers"],

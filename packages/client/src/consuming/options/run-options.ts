@@ -120,7 +120,7 @@ export interface RunOptions<T = Uint8Array> {
   ) => FailureDecision | Promise<FailureDecision>;
   /**
    * Time limit in ms for each call of the handler. After this time, its signal is aborted, the message counts as failed
-   * with code `Timeout`, and the next message starts. Replaces the consumer's `ackTimeoutMs`, which is the default.
+   * with code `Timeout`, and the next message starts. Default: the consumer's `ackTimeoutMs`, which it replaces.
    * A batch of several messages first waits for its call to end, for a minute or the retry delay, whichever is longer.
    */
   handlerTimeoutMs?: number;

@@ -107,7 +107,7 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> extends Produce
   batchingMaxBytes?: number;
   /**
    * Maximum time in ms that a batch waits for more messages. Default: 1 while the producer gets at least two messages
-   * per ms and earlier ones await their receipts. Otherwise, only until the end of the current turn of the event loop.
+   * per ms and earlier ones await their receipts, and otherwise until the end of the current turn of the event loop.
    */
   batchingMaxPublishDelayMs?: number;
   /**
