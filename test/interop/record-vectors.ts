@@ -2,12 +2,13 @@
 // example for each command, direction and client, and for each combination of fields.
 // node --conditions=source --import tsx test/interop/record-vectors.ts
 import { writeFileSync } from "node:fs";
-import { connect, createServer, type Socket } from "node:net";
+import type { Socket } from "node:net";
 import { join } from "node:path";
 import { COMMAND_NAMES, type Command, CommandType, createFrameDecoder } from "@pulsewire/protocol";
 import { root } from "../support/bundle.ts";
 import { run } from "../support/process.ts";
 import { freePort, startRealBroker } from "../support/real-broker.ts";
+import { pipeBoth, TcpRelay } from "../support/tcp-relay.ts";
 import { java, type Program, python } from "./programs.ts";
 
 interface Vector {
@@ -62,20 +63,13 @@ function follow(onFrame: (command: Command, frame: Uint8Array) => void): (chunk:
   };
 }
 
-interface Tap {
-  close(): void;
-}
-
 /** The Python client identifies itself as `Pulsar-CPP-v4.2.0`. */
 function clientName(version: string): string {
   return version.includes("CPP") ? "python" : "java";
 }
 
-async function tap(recorder: Recorder, recording: () => boolean, brokerPort: number, port: number): Promise<Tap> {
-  const sockets = new Set<Socket>();
-  const server = createServer((client) => {
-    const broker = connect(brokerPort, "127.0.0.1");
-    sockets.add(client).add(broker);
+function tap(recorder: Recorder, recording: () => boolean, brokerPort: number, port: number): Promise<TcpRelay> {
+  const record = (client: Socket, broker: Socket): void => {
     // The broker's own clients also use this proxy, so CONNECT determines the name.
     let name = "";
     const fromClient = follow((c, f) => {
@@ -83,24 +77,9 @@ async function tap(recorder: Recorder, recording: () => boolean, brokerPort: num
       recorder.record(name, "client", c, f);
     });
     const fromBroker = follow((c, f) => recorder.record(name, "broker", c, f));
-    client.on("data", (chunk) => {
-      fromClient(chunk);
-      broker.write(chunk);
-    });
-    broker.on("data", (chunk) => {
-      fromBroker(chunk);
-      client.write(chunk);
-    });
-    client.on("close", () => broker.destroy()).on("error", () => broker.destroy());
-    broker.on("close", () => client.destroy()).on("error", () => client.destroy());
-  });
-  await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
-  return {
-    close() {
-      server.close();
-      for (const socket of sockets) socket.destroy();
-    },
+    pipeBoth(client.on("data", fromClient), broker.on("data", fromBroker));
   };
+  return TcpRelay.open(`pulsar://127.0.0.1:${brokerPort}`, { port, join: record });
 }
 
 async function main(): Promise<void> {

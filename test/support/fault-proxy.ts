@@ -1,6 +1,7 @@
-import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+import type { Socket } from "node:net";
 import { type Command, CommandType, encodeFrame } from "@pulsewire/protocol";
 import { type Frame, FrameStream } from "./frame-stream.ts";
+import { TcpRelay } from "./tcp-relay.ts";
 
 /** The sender of a frame. */
 export type Direction = "client" | "broker";
@@ -34,8 +35,7 @@ const NAMES = new Map<number, string>(Object.entries(CommandType).map(([name, va
 
 /** A proxy between a client and a broker. It recognises frames, so that a fault can hit a chosen command. */
 export class FaultProxy {
-  readonly #server: Server;
-  readonly #target: { host: string; port: number };
+  readonly #relay: TcpRelay;
   readonly #links = new Set<Link>();
   #plan: FaultPlan | undefined;
   /** Number of frames by sender and command, in the order of their first appearance. */
@@ -43,22 +43,18 @@ export class FaultProxy {
   /** Whether the planned fault has occurred. */
   struck = false;
 
-  private constructor(server: Server, target: { host: string; port: number }) {
-    this.#server = server;
-    this.#target = target;
+  private constructor(targetUrl: string) {
+    this.#relay = new TcpRelay(targetUrl, { join: (client, broker) => this.#join(client, broker) });
   }
 
   static async open(targetUrl: string): Promise<FaultProxy> {
-    const { hostname, port } = new URL(targetUrl.replace("pulsar://", "http://"));
-    const server = createServer();
-    const proxy = new FaultProxy(server, { host: hostname, port: Number(port) });
-    server.on("connection", (socket) => proxy.#accept(socket));
-    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    const proxy = new FaultProxy(targetUrl);
+    await proxy.#relay.listen();
     return proxy;
   }
 
   get url(): string {
-    return `pulsar://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+    return this.#relay.url;
   }
 
   /** Number of open connections. */
@@ -80,11 +76,11 @@ export class FaultProxy {
 
   async close(): Promise<void> {
     for (const link of [...this.#links]) link.end("cut");
-    await new Promise((resolve) => this.#server.close(resolve));
+    await this.#relay.stopListening();
   }
 
-  #accept(client: Socket): void {
-    const link = new Link(client, connect(this.#target), {
+  #join(client: Socket, broker: Socket): void {
+    const link = new Link(client, broker, {
       onFrame: (from, frame) => this.#faultAt(from, frame),
       rewrite: (command) => this.#rewritten(command),
       onClosed: () => this.#links.delete(link),
@@ -130,8 +126,6 @@ class Link {
     this.#client = client;
     this.#broker = broker;
     this.#owner = owner;
-    client.setNoDelay(true);
-    broker.setNoDelay(true);
     this.#relay("client", client, broker);
     this.#relay("broker", broker, client);
     client.on("close", () => owner.onClosed());

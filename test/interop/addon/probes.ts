@@ -2,9 +2,10 @@
 import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import type { AddressInfo } from "node:net";
 import type { Consumer, Message, MessageId, ProducerMessage } from "@pulsewire/pulsar-client";
 import { deferred } from "@pulsewire/runtime";
+import { TcpRelay } from "../../support/tcp-relay.ts";
 import { fieldsOf, outcome, outcomes, partitionOf, placeOf, type Scene, textOf, textsUntil } from "./scene.ts";
 
 export type Probe = (s: Scene) => unknown;
@@ -40,28 +41,11 @@ async function errorsOf(sends: readonly Promise<unknown>[]): Promise<Record<stri
   return counts;
 }
 
-/** Starts a relay to the broker that can turn silent. */
-async function relayTo(serviceUrl: string): Promise<{ url: string; silence(): void; close(): void }> {
-  const { hostname, port } = new URL(serviceUrl);
-  const sockets: Socket[] = [];
-  const server = createServer((client) => {
-    const broker = connect(Number(port), hostname);
-    for (const socket of [client, broker]) sockets.push(socket.on("error", () => socket.destroy()));
-    client.pipe(broker).pipe(client);
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return {
-    url: `pulsar://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    silence: () => sockets.map((socket) => socket.unpipe()),
-    close: () => [server.close(), ...sockets.map((socket) => socket.destroy())],
-  };
-}
-
 /** Returns the errors of 30 sends with room for 10, after the broker has become unreachable. */
-async function outage(s: Scene, how: "silence" | "close"): Promise<unknown> {
+async function outage(s: Scene, how: "freeze" | "close"): Promise<unknown> {
   // Only a real lookup gives the topic an owner.
   await s.fill();
-  const relay = await relayTo(s.address.serviceUrl);
+  const relay = await TcpRelay.open(s.address.serviceUrl);
   const client = s.newClient({ serviceUrl: await lookupOf(relay.url) });
   const producer = await client.createProducer({ topic: s.topic, maxPendingMessages: 10, sendTimeoutMs: 1500 });
   relay[how]();
@@ -244,10 +228,10 @@ export const PROBES: Readonly<Record<string, Probe>> = {
     const producer = await s.producer({ batchingEnabled: true, blockIfQueueFull: true });
     return errorsOf(range(3000).map(() => producer.send({ data })));
   },
-  "sends to a silent broker": (s) => outage(s, "silence"),
+  "sends to a silent broker": (s) => outage(s, "freeze"),
   "sends to a broker that is gone": (s) => outage(s, "close"),
   "unreachable cluster": async (s) => {
-    const relay = await relayTo(s.address.serviceUrl);
+    const relay = await TcpRelay.open(s.address.serviceUrl);
     relay.close();
     const client = s.newClient({ serviceUrl: relay.url, operationTimeoutSeconds: 1 });
     const { topic } = s;
@@ -257,7 +241,7 @@ export const PROBES: Readonly<Record<string, Probe>> = {
     ]);
   },
   "unreachable HTTP lookup": async (s) => {
-    const relay = await relayTo(s.address.serviceUrl);
+    const relay = await TcpRelay.open(s.address.serviceUrl);
     relay.close();
     const client = s.newClient({ serviceUrl: relay.url.replace("pulsar", "http"), operationTimeoutSeconds: 1 });
     return outcome(() => client.createProducer({ topic: s.topic }));

@@ -1,5 +1,4 @@
-import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import type { Socket } from "node:net";
 import {
   type Command,
   type CommandLookupTopic,
@@ -9,6 +8,7 @@ import {
   ServerError,
 } from "@pulsewire/protocol";
 import { FrameStream } from "../../support/frame-stream.ts";
+import { TcpRelay } from "../../support/tcp-relay.ts";
 
 /** What a client has asked of the broker. */
 export interface Load {
@@ -28,24 +28,27 @@ const NO_REQUESTS: readonly number[] = [ACK, FLOW, SEND, PING, PONG, REDELIVER_U
 /** Passes all connections of one client to a broker, and counts their commands. */
 export class Relay implements Disposable {
   load: Load = { ...NO_LOAD };
-  /** With `overloaded`, the relay answers lookups with `TooManyRequests`. With `offline`, it drops new connections. */
-  state: "healthy" | "overloaded" | "offline" = "healthy";
-  readonly #server = createServer((client) => this.#accept(client));
-  readonly #sockets = new Set<Socket>();
-  readonly #brokerPort: number;
+  #isOverloaded = false;
+  readonly #tcp: TcpRelay;
 
   private constructor(serviceUrl: string) {
-    this.#brokerPort = Number(new URL(serviceUrl).port);
+    this.#tcp = new TcpRelay(serviceUrl, { join: (client, broker) => this.#join(client, broker) });
   }
 
   static async open(serviceUrl: string): Promise<Relay> {
     const relay = new Relay(serviceUrl);
-    await once(relay.#server.listen(0, "127.0.0.1"), "listening");
+    await relay.#tcp.listen();
     return relay;
   }
 
   get url(): string {
-    return `pulsar://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+    return this.#tcp.url;
+  }
+
+  /** With `overloaded`, the relay answers lookups with `TooManyRequests`. With `offline`, it drops new connections. */
+  set state(state: "healthy" | "overloaded" | "offline") {
+    this.#isOverloaded = state === "overloaded";
+    this.#tcp.intercept = state === "offline" ? (client) => client.destroy() : undefined;
   }
 
   resetLoad(): void {
@@ -53,23 +56,18 @@ export class Relay implements Disposable {
   }
 
   cut(): void {
-    for (const socket of this.#sockets) socket.destroy();
+    this.#tcp.cut();
   }
 
   [Symbol.dispose](): void {
-    this.#server.close();
-    this.cut();
+    this.#tcp.close();
   }
 
-  #accept(client: Socket): void {
-    if (this.state === "offline") {
-      client.destroy();
-      return;
-    }
-    const broker = connect(this.#brokerPort, "127.0.0.1", () => this.load.connections++);
+  #join(client: Socket, broker: Socket): void {
+    broker.on("connect", () => this.load.connections++);
     const up = new FrameStream(({ bytes, command }) => {
       this.#count(command);
-      if (command.type !== CommandType.LOOKUP || this.state !== "overloaded") broker.write(bytes);
+      if (command.type !== CommandType.LOOKUP || !this.#isOverloaded) broker.write(bytes);
       else client.write(refusalOf(command.body));
     });
     const down = new FrameStream(({ bytes, command }) => {
@@ -81,15 +79,8 @@ export class Relay implements Disposable {
       Object.assign(command.body, { brokerServiceUrl: this.url, proxyThroughServiceUrl: false });
       client.write(encodeFrame(command));
     });
-    this.#join(client, up, broker);
-    this.#join(broker, down, client);
-  }
-
-  #join(from: Socket, frames: FrameStream, to: Socket): void {
-    this.#sockets.add(from);
-    from.setNoDelay().on("data", (chunk: Buffer) => frames.push(chunk));
-    from.on("error", () => to.destroy());
-    from.on("close", () => this.#sockets.delete(from) && to.destroy());
+    client.on("data", (chunk: Buffer) => up.push(chunk)).on("close", () => broker.destroy());
+    broker.on("data", (chunk: Buffer) => down.push(chunk)).on("close", () => client.destroy());
   }
 
   #count({ type }: Command): void {

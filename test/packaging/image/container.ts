@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { type AddressInfo, connect, createServer } from "node:net";
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
+import { pipeBoth, TcpRelay } from "../../support/tcp-relay.ts";
 
 export type Environment = Record<string, string>;
 
@@ -86,14 +86,13 @@ export const admin = (line: string): Promise<string> => exec(["bin/pulsar-admin"
 /** Publishes a port of the container on a free port. `sent` returns what clients have sent through it. */
 export async function publish(port: number): Promise<{ authority: string; sent(): string }> {
   let sent = "";
-  const server = createServer((outer) => {
-    const inner = connect(port, ADDRESS);
-    outer.on("data", (bytes) => (sent += bytes.toString("latin1")));
-    outer.on("error", () => inner.destroy()).pipe(inner);
-    inner.on("error", () => outer.destroy()).pipe(outer);
+  const relay = await TcpRelay.open(`tcp://${ADDRESS}:${port}`, {
+    join(outer, inner) {
+      outer.on("data", (bytes) => (sent += bytes.toString("latin1")));
+      pipeBoth(outer, inner);
+    },
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return { authority: `127.0.0.1:${(server.address() as AddressInfo).port}`, sent: () => sent };
+  return { authority: `127.0.0.1:${relay.port}`, sent: () => sent };
 }
 
 interface Trip {

@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { startCluster } from "@pulsewire/server";
 import { expect, it, onTestFinished } from "vitest";
+import { TcpRelay } from "../../support/tcp-relay.ts";
 
 /** Sends a message, waits for the end of its input, and closes with unsent messages or an unanswered lookup. */
 const SERVICE = `
@@ -19,37 +19,13 @@ const SERVICE = `
   await client.close(way === "drain" ? { drain: true, timeoutMs: 200 } : undefined);
 `;
 
-/** Starts a relay to a port. After `freeze`, it accepts connections and reads nothing. */
-async function startRelay(port: number): Promise<{ port: number; freeze(): void }> {
-  const sockets: Socket[] = [];
-  let isFrozen = false;
-  const keep = (socket: Socket): Socket => {
-    sockets.push(socket);
-    return socket.on("error", () => socket.destroy());
-  };
-  const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (outer) => {
-    keep(outer);
-    if (!isFrozen) outer.pipe(keep(connect(port, "127.0.0.1"))).pipe(outer);
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => {
-    for (const socket of sockets) socket.destroy();
-    server.close();
-  });
-  const freeze = (): void => {
-    isFrozen = true;
-    for (const socket of sockets) socket.unpipe().pause();
-  };
-  return { port: (server.address() as AddressInfo).port, freeze };
-}
-
 // Each of these sockets would otherwise keep the process for 30 seconds.
 it.each([
   ["ws", "drain"],
   ["http", "close"],
 ])("a process with a silent %s:// peer exits by itself after a %s", { timeout: 20_000 }, async (scheme, way) => {
   await using cluster = await startCluster();
-  const relay = await startRelay(Number(new URL(cluster.adminUrl).port));
+  using relay = await TcpRelay.open(cluster.adminUrl, { allowHalfOpen: true });
   const serviceUrl = `${scheme}://127.0.0.1:${relay.port}${scheme === "ws" ? "/ws/binary" : ""}`;
   const flags = ["--conditions=source", "--import", "tsx", "--input-type=module"];
   const child = spawn(process.execPath, [...flags, "-e", SERVICE, serviceUrl, way], {

@@ -1,5 +1,4 @@
-import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import type { Socket } from "node:net";
 import { pipeline } from "node:stream/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarClient } from "@pulsewire/client";
@@ -8,6 +7,7 @@ import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { startCluster } from "@pulsewire/server";
 import { afterAll, describe, it } from "vitest";
 import { Gateway } from "../../../packages/server/src/gateway/gateway.ts";
+import { TcpRelay } from "../../support/tcp-relay.ts";
 
 /** Takes four keep-alive intervals in each direction. */
 const MESSAGE_BYTES = 2_400_000;
@@ -40,8 +40,7 @@ async function* throttled(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
   }
 }
 
-function relay(near: Socket, port: number): void {
-  const far = connect(port, "127.0.0.1");
+function joinSlowly(near: Socket, far: Socket): void {
   void Promise.allSettled([pipeline(near, throttled, far), pipeline(far, throttled, near)]);
 }
 
@@ -83,11 +82,10 @@ describe.concurrent.each([
     { timeout: 60_000 },
     async ([way, keepAliveIntervalMs], { expect, onTestFinished }) => {
       const serviceUrl = way === "TCP" ? target.serviceUrl : target.webSocketUrl;
-      const link = createServer((near) => relay(near, Number(new URL(serviceUrl).port)));
-      await once(link.listen(0, "127.0.0.1"), "listening");
-      onTestFinished(() => void link.close());
+      const link = await TcpRelay.open(serviceUrl, { join: joinSlowly });
+      onTestFinished(() => link.close());
       let closed = 0;
-      const runtime = through((link.address() as AddressInfo).port, way === "browser", () => closed++);
+      const runtime = through(link.port, way === "browser", () => closed++);
       await using client = new PulsarClient({ serviceUrl, keepAliveIntervalMs, runtime });
       const topic = `${name}-${way}-${keepAliveIntervalMs}`;
       const consumer = await client.subscribe({ topic, subscription: "s" });

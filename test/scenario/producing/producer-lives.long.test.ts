@@ -1,8 +1,7 @@
-import { once } from "node:events";
-import { type AddressInfo, createConnection, createServer, type Socket } from "node:net";
 import { defineTopic, jsonSchema, PulsarClient, type ServiceUrlControl } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { TcpRelay } from "../../support/tcp-relay.ts";
 import { REST, TOPIC } from "../scalable/scalable-load.ts";
 
 const topic = "t";
@@ -17,29 +16,24 @@ async function startCluster() {
 
 /** Starts a client whose connections can be cut, and then lead to another cluster under the same address. */
 async function connect(cluster) {
-  const sockets: Socket[] = [];
-  let target = cluster;
-  const relay = createServer((near) => {
-    if (target === undefined) return near.destroy();
-    const far = createConnection(Number(new URL(target.serviceUrl).port), "127.0.0.1");
-    for (const socket of [near, far]) sockets.push(socket.setNoDelay().on("error", () => undefined));
-    near.pipe(far).pipe(near);
-  });
-  await once(relay.listen(0, "127.0.0.1"), "listening");
+  const relay = await TcpRelay.open(cluster.serviceUrl);
   let control: ServiceUrlControl;
-  const initial = { serviceUrl: `pulsar://127.0.0.1:${(relay.address() as AddressInfo).port}` };
+  const initial = { serviceUrl: relay.url };
   const client = new PulsarClient({
     serviceUrlProvider: { initial, start: (given) => (control = given), close: () => undefined },
   });
-  onTestFinished(() => client.close().then(() => void relay.close()));
+  onTestFinished(() => client.close().then(() => relay.close()));
   return {
     client,
     async cut() {
-      target = undefined;
-      for (const socket of sockets) socket.destroy();
+      relay.intercept = (near) => near.destroy();
+      relay.cut();
       await expect.poll(() => client.health().ready).toBe(false);
     },
-    restart: (next) => (target = next),
+    restart(next) {
+      relay.target = next.serviceUrl;
+      relay.intercept = undefined;
+    },
     failover: ({ serviceUrl }) => control.switchTo({ serviceUrl }),
   };
 }

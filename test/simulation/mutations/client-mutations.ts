@@ -34,8 +34,8 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     [CONSUMER, "onSwitched: () => {", "onSwitched: () => { if (!options.durable) return;"],
     [
       `${POSITION}/reader-guard.ts`,
-      'if ("witness" in answer)',
-      'if (answer.kind === "replaced") return options.isReader ? undefined : begin(); if ("witness" in answer)',
+      'if ((answer.kind === "same" || answer.kind === "removed") && answer.witness)',
+      'if (answer.kind === "replaced") return options.isReader ? undefined : begin(); if ((answer.kind === "same" || answer.kind === "removed") && answer.witness)',
     ],
   ),
   defect("hide removed messages", "a reader continues after trimmed messages without a report", [
@@ -45,8 +45,8 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("report every reconnection", "a reader reports a gap although its position exists", [
     `${POSITION}/reader-guard.ts`,
-    'if ("witness" in answer)',
-    'sink.onGap(gapOf(topic, "removed", false)); if ("witness" in answer)',
+    'if ((answer.kind === "same" || answer.kind === "removed") && answer.witness)',
+    'sink.onGap(gapOf(topic, "removed", false)); if ((answer.kind === "same" || answer.kind === "removed") && answer.witness)',
   ]),
   defect("reuse a reader's subscription", "a reader continues at the cursor of its dead connection", [
     `${POSITION}/reader-guard.ts`,
