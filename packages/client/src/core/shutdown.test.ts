@@ -109,6 +109,22 @@ describe("a client", () => {
     expect(await closedIn(f, ms, closing)).toEqual([{ drained: false }, { drained: false }]);
   });
 
+  it("does not wait for the listener of a reader once a handler has used up the time", async () => {
+    const f = await withHandler();
+    await f.client.createReader({ ...READER, readerListener: hang });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.settle();
+    expect(await closedIn(f, 100, f.client.close({ drain: true, timeoutMs: 100 }))).toEqual({ drained: false });
+  });
+
+  it.each([undefined, DRAIN])("closes a table view, which has no handlers: %j", async (options) => {
+    const f = await startFixture();
+    const view = await f.client.createTableView({ topic: "t" });
+    const closing = f.client.close(options);
+    await f.clock.advance(2000);
+    expect([await closing, view.isConnected]).toEqual([{ drained: options === DRAIN }, false]);
+  });
+
   it("does not wait for a handler that awaits its close", async () => {
     const f = await start();
     const closed = deferred();
@@ -280,6 +296,12 @@ describe("a transaction of the application", () => {
     const f = await withTransaction();
     expect([await closedIn(f, ms, f.client.close(options)), f.ends()]).toEqual([{ drained: false }, [TxnAction.ABORT]]);
     expect(f.lines).toEqual(Array(warnings).fill(expect.stringContaining("1 transactions are open")));
+  });
+
+  it("is aborted at once if a close follows the drain", async () => {
+    const f = await withTransaction();
+    await Promise.all([f.client.close(DRAIN), f.client.close()]);
+    expect([f.clock.monotonicMs(), f.ends()]).toEqual([0, [TxnAction.ABORT]]);
   });
 
   it("cannot be committed by a handler that the deadline aborts", async () => {

@@ -113,6 +113,14 @@ describe("a reported outage", () => {
     expect([reasons(), lines.at(-1).text]).toEqual([[], expect.stringContaining("subscription s resumes")]);
   });
 
+  it("names the message that its error may quote, so that the log can leave it out", async () => {
+    const { stalls, start, fail } = gateWith(false);
+    const report = vi.spyOn(stalls, "report");
+    const call = start();
+    await fail(down(), call);
+    expect(report.mock.calls[0][1].message).toBe(call.message);
+  });
+
   it("ends with the success of a call that has started after the latest report, and of no earlier one", async () => {
     const { clock, gate, workers, start, fail, expectTurnIn } = gateWith(false);
     const calls = [start("a"), start("b"), start("c")];
@@ -343,6 +351,13 @@ describe("a probe", () => {
     expect([gate.isOn, reasons()]).toEqual([false, []]);
   });
 
+  it("takes over a reported outage if it fails after a turn", async () => {
+    const { gate, fail, pause } = withProbe();
+    await fail(down());
+    await pause();
+    expect(gate.hasFailedProbe).toBe(true);
+  });
+
   it("does not end an outage that an error has reported meanwhile", async () => {
     const { gate, fail, answer } = withProbe();
     await Promise.all([fail(BAD), fail(down()), answer(true)]);
@@ -472,6 +487,12 @@ describe("a suspicion", () => {
     await expectTurnIn(100);
     for (let i = 0; i < 11; i++) await fail(BAD);
     expect([gate.isOn, await fail(BAD), gate.isOn]).toEqual([true, undefined, false]);
+  });
+
+  it("gives way to a report, which starts no untried messages", async () => {
+    const { gate, fail, admits } = await suspecting();
+    await fail(down());
+    expect([gate.isSuspected, admits()]).toEqual([false, [false, false]]);
   });
 
   it("restarts its backoff for each of five different errors", async () => {

@@ -7,8 +7,8 @@ const ERRORS = { "": new Error("failed"), "!": new Error("ECONNREFUSED"), "?": n
  * Plays calls in the order of their ends. A letter is a failing message, optionally with a sign of `ERRORS`, and with `+` it
  * succeeds. `@` gives the serial number of a call that has started earlier. Returns whether the last failure is an outage.
  */
-function suspects(calls: string, { waiting = 0, keys = 26, attempt = 1 } = {}): boolean {
-  const guess = new OutageGuess(1);
+function suspects(calls: string, { waiting = 0, keys = 26, attempt = 1, concurrency = 1 } = {}): boolean {
+  const guess = new OutageGuess(concurrency);
   const failed = new Set();
   let started = 1;
   let isSuspected = false;
@@ -36,6 +36,7 @@ it.each([
   ["a connection fails again", "a a!"],
   ["a connection fails after an attempt in another consumer", "a!", { attempt: 2 }],
   ["only a call beside the first failure has succeeded", "z+ a!@1 a!"],
+  ["only the calls of one round have succeeded beside it", "w+x+y+z+ a!@1 a!", { concurrency: 2 }],
   ["an untried message fails in a suspicion", "abcdef a g"],
   ["one of the latest errors is still of a connection", "a a! aaaaaaaaaaa"],
   ["three keys go on to time out", `abc a! ${"b?c?a?".repeat(5)}`],
@@ -57,11 +58,13 @@ it.each([
   ["three keys hold only a few messages", "abc a?", { waiting: 12 }],
   ["two keys hold a backlog", "abc a?", { waiting: 13, keys: 2 }],
   ["three keys fail for their own reasons", "abc a", { waiting: 13 }],
+  ["only an earlier error of three keys has sounded like one", "a?bc a", { waiting: 13 }],
   ["a connection fails once", "a!"],
   ["one webhook fails among successes", "a!a! z+ a!"],
   ["a connection keeps failing after a later success", "a! z+ a!a!"],
   ["one call has hung while many succeeded", "w+x+y+z+ a!@1 a!"],
   ["the last of six goes on with another error", "a?b?c?d?e?f?f? ffffffffff"],
+  ["half of six have had another error", "a?b?c?def ffffffffff"],
   ["the error of each message has changed", "a!b!a! babababababa"],
 ])("suspects none if %s", (_, calls, options?) => {
   expect(suspects(calls, options)).toBe(false);

@@ -157,6 +157,18 @@ it.each([
   expect(passed).toHaveLength(2);
 });
 
+it.each([
+  [1250, "ok"],
+  [1251, "waits"],
+])("leaves a sixteenth of a burst to the next visitor of a role: %d bytes", async (size, result) => {
+  const { connect } = gatewayWith();
+  const first = await connect();
+  first.send(bytes(60_000));
+  first.guard.close();
+  const { send } = await connect({ sub: "anna", exp: 1 });
+  expect(send(bytes(size - entryOf(bytes(0)).length))).toBe(result);
+});
+
 it("refuses a page that exceeds its rate after a pause", async () => {
   const { clock, connect } = gatewayWith();
   const { send } = await connect();
@@ -613,6 +625,7 @@ describe("the places of a connection", () => {
     ["", ""],
     ["broker PRODUCER_SUCCESS 1, broker SUCCESS 2, broker ERROR 1, broker ERROR 2", ""],
     ["broker ERROR 7", ""],
+    ["page CONSUMER_STATS, page GET_LAST_MESSAGE_ID", ""],
     ["broker ERROR 1", "producer"],
     ["broker ERROR 2", "consumer"],
     ["page CLOSE_PRODUCER", "producer"],

@@ -2,6 +2,7 @@ import { CommandSubscribeInitialPosition, CommandType, ServerError } from "@puls
 import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { MessageId } from "../../../messages/message-id.ts";
+import { ID_FOR_ALL_PARTITIONS } from "../../../reading/reader-options.ts";
 import { isSettled, outcome, startFixture } from "../../../testing/fixture.ts";
 import { isCheck, placeAt, StoredTopic } from "../../../testing/stored-topic.ts";
 import { Jumps } from "./jumps.ts";
@@ -55,6 +56,41 @@ describe("a reader", () => {
     expect(await f.take()).toBe("3:0 3:1");
     f.topic.interrupt("drop", content);
     expect([await f.take(1000), f.topic.looks, f.reader.isConnected]).toEqual([seen, looks, true]);
+  });
+
+  it("returns to the same topic with one request for messages, and no other subscription", async () => {
+    const f = await reading({ ledgers: { 3: 1 } }, { receiverQueueSize: 10 });
+    await f.take();
+    f.topic.interrupt("drop");
+    await f.take();
+    const permits = f.broker.of(CommandType.FLOW).map(({ messagePermits }) => messagePermits);
+    expect([permits, f.topic.looks]).toEqual([[10, 10], 0]);
+  });
+
+  it("opens only once it knows where it is", async () => {
+    const f = await withTopic({ ledgers: { 3: 1 } });
+    f.broker.on(CommandType.GET_LAST_MESSAGE_ID, () => true);
+    const opening = outcome(f.client.createReader({ topic: "t", startMessageId: MessageId.latest }));
+    await f.take(5000);
+    expect(await isSettled(opening)).toBe(false);
+  });
+
+  it("reports the messages that the broker has skipped while it was behind, and does not return to them", async () => {
+    const f = await reading({ ledgers: { 3: 1 } }, { receiverQueueSize: 1 });
+    await f.take();
+    f.topic.change({ ledgers: { 3: 3 } }, "3:1");
+    expect(await f.take(1000)).toBe("removed! 3:2");
+  });
+
+  it.each([
+    [0, 0, 1],
+    [0, 2, 1],
+    [1, 2, 1],
+    [-1, 2, 2],
+  ])("with a removed id of partition %d reports only that one of %d", async (partition, partitions, gaps) => {
+    const options = { startMessageId: idAt("3:0", partition), startMessageIdInclusive: true };
+    const f = await reading({ ledgers: { 5: 0 } }, { [ID_FOR_ALL_PARTITIONS]: true, ...options }, partitions);
+    expect(f.seen).toEqual(Array(gaps).fill("removed!"));
   });
 
   it("reports a gap only once", async () => {
@@ -249,9 +285,9 @@ describe("a consumer without a durable subscription", () => {
     const f = await withTopic({ ledgers: { 3: 2 } });
     const options = { subscriptionMode: "NonDurable", initialPosition: "Earliest", onGap: f.onGap };
     const messageListener = (message) => void f.seen.push(message.text());
-    await f.client.subscribe({ topic: "t", subscription: "s", messageListener, ...options });
+    const consumer = await f.client.subscribe({ topic: "t", subscription: "s", messageListener, ...options });
     expect(await f.take()).toBe("3:0 3:1");
-    return f;
+    return { ...f, consumer };
   }
 
   it("asks for messages only after its check", async () => {
@@ -260,7 +296,7 @@ describe("a consumer without a durable subscription", () => {
     const flows = () => f.broker.of(CommandType.FLOW).filter(({ consumerId }) => consumerId === ownId).length;
     const before = flows();
     f.topic.interrupt("drop", { ledgers: { 3: 3 }, throttles: isCheck });
-    expect([await f.take(2000), flows()]).toEqual(["", before]);
+    expect([await f.take(2000), flows(), f.consumer.isConnected]).toEqual(["", before, false]);
     f.topic.change({ ledgers: { 3: 3 } });
     expect([await f.take(), f.subscribes().length]).toEqual(["3:2", 2]);
   });
@@ -305,6 +341,14 @@ describe("a table view", () => {
     expect([await f.keys(), f.subscribes().length, f.lines]).toEqual(["1:0 3:4 5:0", 1, []]);
     f.topic.change({ ledgers: { 5: 2 } });
     await f.settle();
+    f.topic.change({ ledgers: { 7: 1 }, compacted: ["6:0"] }, "7:-1");
+    expect(await f.keys()).toBe("6:0 7:0");
+  });
+
+  it("checks each jump after it has returned, because it then reads no compacted messages", async () => {
+    const f = await viewing();
+    f.topic.interrupt("drop");
+    await f.take();
     f.topic.change({ ledgers: { 7: 1 }, compacted: ["6:0"] }, "7:-1");
     expect(await f.keys()).toBe("6:0 7:0");
   });
@@ -440,6 +484,7 @@ describe("a durable consumer", () => {
   it.each([
     [true, "an entry", {}, [{ entryId: 3 }]],
     [true, "the start of a ledger", {}, [{ ledgerId: 5, entryId: 2 }]],
+    [true, "an entry of ledger 0", { receives: false }, [{ ledgerId: 0, entryId: 2 }], { ledgerId: 0, entryId: 0 }],
     [false, "nothing", {}, [{ entryId: 2 }, { entryId: 9 }]],
     [false, "nothing but repeats an entry", {}, [{ entryId: 1 }]],
     [false, "to the next ledger", {}, [{ ledgerId: 5, entryId: 0 }]],
@@ -528,6 +573,9 @@ describe("the jumps of an attachment", () => {
     ["3:5t 3:7 3:9t", BEHIND, ""],
     ["3:5 3:7", { ...BEHIND, options: { type: "Shared" } }, ""],
     ["3:5 3:7", { ...BEHIND, options: { keySharedPolicy: {} } }, ""],
+    ["0:0 5:0", {}, "0:0-5:0"],
+    ["3:7", { ...BEHIND, ...at("3:5", false) }, "3:5...3:7"],
+    ["5:0", at("0:0", false), "0:0-5:0"],
     ["3:5 5:0", {}, "3:5-5:0"],
     ["3:5=1 5:0=2", {}, ""],
     ["3:5=1x3 5:0=4", {}, ""],
@@ -593,7 +641,7 @@ describe("the jumps of an attachment", () => {
   it.each([
     ["", "5:-1", []],
     ["3:1", "3:1", []],
-    ["3:1", "5:-1", ["3:1-5:0"]],
+    ["0:1", "5:-1", ["0:1-5:0"]],
   ])("include the way from %j to a subscription's end at %s, once", async (entries, end, found) => {
     const { jumps, checks, gaps, receive, answer } = jumpsIn();
     receive(entries);

@@ -78,6 +78,8 @@ describe("the position after the entry 3:1", () => {
     ["replaced", "the topic has earlier and later entries", { ledgers: { 2: 1, 5: 1 } }, {}, 3],
     ["unknown", "the broker hides it", { ledgers: { 3: 2 }, hidden: ["3:1"] }, {}, 4],
     ["removed at 5:-1 from 5", "its ledger is gone", { ledgers: { 5: 2 } }, {}, 2],
+    ["removed at 5:-1", "its ledger is gone, and the next entry is damaged", { ledgers: { 5: 2 }, isDamaged: true }, {}, 2],
+    ["same at 5:-1", "only empty ledgers have followed it", { ledgers: { 5: 0, 7: 0 }, end: "3:1", last: "7:-1" }, {}, 3],
     ["removed at 5:-1 from 5", "it is gone, and was found by a time", { ledgers: { 5: 2 } }, AT_TIME, 2],
     ["removed at 5:-1 from 5", "its finished batch is gone", { ledgers: { 5: 2 } }, inBatch(1, 2), 2],
     ["certainly removed at 5:-1 from 5", "the rest of its batch is gone", { ledgers: { 5: 2 } }, inBatch(0, 2), 2],
@@ -137,10 +139,14 @@ describe("the position after the entry 3:1", () => {
     ["unknown", { 3: 3 }, ["3:1"]],
     ["removed at 5:-1 from 5", { 5: 1 }, []],
     ["replaced", { 3: 1 }, []],
-  ])("is %s on a topic for shared subscriptions only, which hide delayed messages", async (answer, ledgers, hidden) => {
-    const refuses = ({ subType }) => subType !== CommandSubscribeSubType.Shared && "NotAllowedError";
-    expect((await check({ ledgers, hidden, refuses }, QUESTION))[0]).toBe(answer);
-  });
+    ["same", { 3: 3 }, ["3:1"], true],
+  ])(
+    "is %s on a topic for shared subscriptions only, which hide delayed messages",
+    async (answer, ledgers, hidden, hidesPositions?) => {
+      const refuses = ({ subType }) => subType !== CommandSubscribeSubType.Shared && "NotAllowedError";
+      expect((await check({ ledgers, hidden, hidesPositions, refuses }, QUESTION))[0]).toBe(answer);
+    },
+  );
 
   it.each(["ServiceNotReady", "TopicNotFound"])("has to be checked again after %s", async (code) => {
     expect(await (await checking({ ledgers: {}, refuses: () => code }, QUESTION)).result).toBe(code);
