@@ -289,7 +289,7 @@ export const SUITES: readonly Suite[] = [
     command: project("interop/offload/*"),
     minutes: 3,
     needs: "Java 17, Maven, Go, micromamba",
-    example: "-t s3",
+    example: "-t offloaded",
     fullRun: { clients: WHOLE },
   },
   {
@@ -468,7 +468,7 @@ export const SUITES: readonly Suite[] = [
     checks: "The simulations notice known defects.",
     command: program("simulation/mutations/run.ts"),
     minutes: 60,
-    example: "--only NAME",
+    example: '--only "recovery stops at the LAC"',
     after: { simulations: ["--every 24"] },
     fullRun: { mutations: WHOLE },
   },
@@ -478,7 +478,7 @@ export const SUITES: readonly Suite[] = [
     command: program("interop/differential/mutations/run.ts"),
     minutes: 10,
     needs: "Java 17, Maven",
-    example: "--only NAME",
+    example: '--only "batch lower sequence ids"',
     fullRun: { mutations: WHOLE },
   },
   {
