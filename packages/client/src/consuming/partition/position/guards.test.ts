@@ -67,6 +67,40 @@ describe("a reader", () => {
     expect([permits, f.topic.looks]).toEqual([[10, 10], 0]);
   });
 
+  it("reports no gap for the empty ledger that an unload has replaced", async () => {
+    const f = await reading({ ledgers: { 3: 0 } });
+    f.topic.interrupt("unload", { ledgers: { 5: 0 } });
+    await f.take();
+    f.topic.interrupt("drop", { ledgers: { 5: 1 } });
+    expect(await f.take()).toBe("5:0");
+  });
+
+  it("still reports a gap that the application had yet to reach when the connection ended", async () => {
+    const f = await withTopic({ ledgers: { 3: 0 } });
+    await f.client.createReader({ topic: "t", startMessageId: MessageId.earliest, onGap: f.onGap });
+    f.topic.change({ ledgers: { 5: 1 } }, "5:-1");
+    expect(await f.take()).toBe("");
+    f.topic.interrupt("drop");
+    expect(await f.take()).toBe("removed?");
+  });
+
+  it("of a compacted topic takes no jump for a gap", async () => {
+    const f = await reading({ ledgers: { 3: 0 } }, { readCompacted: true });
+    f.topic.change({ ledgers: { 7: 1 }, compacted: ["4:0", "5:3"] }, "3:-1");
+    expect([await f.take(), f.topic.looks]).toEqual(["4:0 5:3 7:0", 0]);
+  });
+
+  it("asks again where it is if the connection ends before the answer", async () => {
+    const f = await withTopic({ ledgers: { 3: 1 } });
+    f.broker.on(CommandType.GET_LAST_MESSAGE_ID, (_, connection) => {
+      if (connection !== f.broker.connections[0]) return false;
+      connection.drop();
+      return true;
+    });
+    await Promise.all([f.client.createReader({ topic: "t", startMessageId: MessageId.latest }), f.take()]);
+    expect([f.broker.of(CommandType.GET_LAST_MESSAGE_ID).length, f.lines]).toEqual([2, []]);
+  });
+
   it("opens only once it knows where it is", async () => {
     const f = await withTopic({ ledgers: { 3: 1 } });
     f.broker.on(CommandType.GET_LAST_MESSAGE_ID, () => true);
@@ -168,7 +202,7 @@ describe("a reader", () => {
     });
 
     it("reads the last entry after half a second, to recognise another topic", async () => {
-      const f = await reading({ ledgers: { 3: 2 } }, LATEST);
+      const f = await reading({ ledgers: { 3: 1 } }, LATEST);
       expect([await f.take(499), f.topic.looks, await f.take(1), f.topic.looks]).toEqual(["", 0, "", 1]);
       f.topic.interrupt("drop", { ledgers: { 3: 2 }, metadata: OTHER });
       expect(await f.take(1000)).toBe("replaced! 3:0 3:1");
@@ -468,6 +502,19 @@ describe("a durable consumer", () => {
   ])("lets one partition ask for the others, which start at %s (%#)", async (positions, content, looks) => {
     const f = await consuming({ partitions: 3, ...SHARED });
     expect([await f.returnTo(content), f.topic.looks]).toEqual([positions, looks]);
+  });
+
+  it("still lets one partition ask after an unload", async () => {
+    const f = await consuming({ partitions: 3, ...SHARED });
+    await f.returnTo({ ledgers: { 3: 2 } }, "unload");
+    expect(await f.returnTo({ ledgers: { 3: 2 }, metadata: OTHER })).toBe("Earliest Earliest Earliest");
+    expect(f.topic.looks).toBe(1);
+  });
+
+  it("trusts only the emptiness that it has seen at its start", async () => {
+    const f = await consuming({ receives: false, start: { 3: 1 } });
+    await f.returnTo({ ledgers: { 5: 0 } });
+    expect(await f.returnTo({ ledgers: { 5: 1 } })).toBe("Latest");
   });
 
   it("lets a partition ask again after a failure", async () => {
