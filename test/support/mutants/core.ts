@@ -6,7 +6,10 @@ const CLIENT = "packages/client/src";
 const SERVER = "packages/server/src";
 const RUNTIME = "packages/runtime/src";
 
-/** The code that can lose, repeat or reorder a message. A path selects the files of its folder that start with it. */
+/**
+ * The code that can lose, repeat or reorder a message, and the rules that confine the pages of a public gateway. A path
+ * selects the files of its folder that start with it.
+ */
 const AREAS: Record<string, readonly string[]> = {
   deduplication: [
     `${SERVER}/broker/topic/publishing/deduplication`,

@@ -481,6 +481,14 @@ describe("a suspicion", () => {
     expect([gate.isOn, await fail(BAD, start("c"))]).toEqual([false, undefined]);
   });
 
+  it("outlasts the success of a call from before it", async () => {
+    const { gate, start, fail } = gateWith(true);
+    const earlier = start("b");
+    for (let i = 0; i < 2; i++) await fail(REFUSED);
+    gate.onSuccess(earlier);
+    expect(gate.isSuspected).toBe(true);
+  });
+
   it("ends when the failures no longer look like an outage, but not with a final error", async () => {
     const { gate, fail, expectTurnIn } = await suspecting();
     expect([await fail(FINAL), gate.isOn]).toEqual([undefined, true]);

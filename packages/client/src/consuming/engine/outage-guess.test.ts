@@ -62,6 +62,7 @@ it.each([
   ["a connection fails once", "a!"],
   ["one webhook fails among successes", "a!a! z+ a!"],
   ["a connection keeps failing after a later success", "a! z+ a!a!"],
+  ["it does so after the successful retry of another message", "a!b! z+ b+ a!a!"],
   ["one call has hung while many succeeded", "w+x+y+z+ a!@1 a!"],
   ["the last of six goes on with another error", "a?b?c?d?e?f?f? ffffffffff"],
   ["half of six have had another error", "a?b?c?def ffffffffff"],

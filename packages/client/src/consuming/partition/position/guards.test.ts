@@ -62,7 +62,7 @@ describe("a reader", () => {
     const f = await reading({ ledgers: { 3: 1 } }, { receiverQueueSize: 10 });
     await f.take();
     f.topic.interrupt("drop");
-    await f.take();
+    await f.take(1000);
     const permits = f.broker.of(CommandType.FLOW).map(({ messagePermits }) => messagePermits);
     expect([permits, f.topic.looks]).toEqual([[10, 10], 0]);
   });
@@ -688,9 +688,10 @@ describe("the jumps of an attachment", () => {
   it.each([
     ["", "5:-1", []],
     ["3:1", "3:1", []],
-    ["0:1", "5:-1", ["0:1-5:0"]],
+    ["3:1", "3:0", []],
+    ["0:1", "5:-1", ["0:1...5:0"]],
   ])("include the way from %j to a subscription's end at %s, once", async (entries, end, found) => {
-    const { jumps, checks, gaps, receive, answer } = jumpsIn();
+    const { jumps, checks, gaps, receive, answer } = jumpsIn(BEHIND);
     receive(entries);
     for (let i = 0; i < 2; i++) await Promise.all([jumps.onEnd(placeAt(end)), answer("gap")]);
     expect([checks.map(({ text }) => text), gaps.length]).toEqual([found, found.length]);
