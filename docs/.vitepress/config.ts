@@ -8,6 +8,7 @@ import { repositoryLinks } from "./repository-links.ts";
 import { search } from "./search.ts";
 
 const docs = join(import.meta.dirname, "..");
+const icon = readFileSync(join(docs, "..", "packages", "console", "src", "ui", "icon.svg"), "utf8");
 const apiSidebar = join(docs, "reference", "api", "typedoc-sidebar.json");
 
 /**
@@ -36,11 +37,12 @@ function pages(folder: string, entries: readonly (readonly [string, string])[]):
 
 const sidebar: DefaultTheme.SidebarItem[] = [
   { text: "Start in five minutes", link: "/start" },
+  { text: "How a message is processed", link: "/concepts/messaging" },
   {
     text: "Applications",
     items: pages("guides", [
-      ["Local development", "local-development"],
       ["A typed service", "services"],
+      ["Local development", "local-development"],
       ["Schemas", "schemas"],
       ["Connecting", "connecting"],
       ["Graceful shutdown", "graceful-shutdown"],
@@ -67,7 +69,6 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["CI and containers", "ci"],
       ["Test set-ups and MSW", "test-setups"],
       ["Testing from other languages", "testing-other-languages"],
-      ["Simulation", "simulation"],
     ]),
   },
   {
@@ -77,8 +78,6 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["The terminal", "terminal"],
       ["The web console", "console"],
       ["Administration", "admin"],
-      ["Limits and policies", "limits"],
-      ["Gateway", "gateway"],
       ["Capacity", "capacity"],
       ["The server", "server"],
       ["Durability", "durability"],
@@ -97,7 +96,6 @@ const sidebar: DefaultTheme.SidebarItem[] = [
     text: "Concepts",
     collapsed: true,
     items: pages("concepts", [
-      ["Topics and subscriptions", "messaging"],
       ["Inside a cluster", "cluster"],
       ["Architecture of Pulsewire", "architecture"],
     ]),
@@ -181,6 +179,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
     collapsed: true,
     items: pages("reference", [
       ["Upgrading", "upgrading"],
+      ["Older releases", "older-releases"],
       ["Changelog", "changelog"],
       ["Versions", "versioning"],
       ["Benchmarks", "benchmarks"],
@@ -192,6 +191,7 @@ export default defineConfig({
   title: "Pulsewire",
   description: "Apache Pulsar for TypeScript: a client without a native addon, and a whole cluster for your tests",
   lang: "en",
+  head: [["link", { rel: "icon", href: `data:image/svg+xml,${encodeURIComponent(icon)}` }]],
   cleanUrls: true,
   // Otherwise every page contains the data of all sidebars.
   metaChunk: true,

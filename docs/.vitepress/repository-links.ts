@@ -25,7 +25,7 @@ function addressOf(file: string): string | undefined {
 
 /**
  * Resolves links as the repository does, from the file that contains them. The same Markdown files therefore work in the
- * repository and on the site. A link to a file outside the site becomes text, followed by the path of the file.
+ * repository and on the site. A link to a file outside the site becomes text, which names the path of the file once.
  */
 export function repositoryLinks(md: MarkdownRenderer): void {
   md.core.ruler.push("repository-links", ({ tokens, env, Token }) => {
@@ -47,7 +47,8 @@ export function repositoryLinks(md: MarkdownRenderer): void {
         }
         const end = inline.findIndex(({ type }, position) => position > index && type === "link_close");
         inline[index] = html("");
-        inline[end] = html(` (<code>${md.utils.escapeHtml(file)}</code> in the repository)`);
+        const isNamed = inline.slice(index, end).some(({ content }) => content === file);
+        inline[end] = html(isNamed ? "" : ` (<code>${md.utils.escapeHtml(file)}</code> in the repository)`);
       }
     }
   });

@@ -1,3 +1,4 @@
+import { EventEmitter } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -21,7 +22,7 @@ function moduleOf(blocks: readonly string[]): string {
   const lines = blocks.join("\n").split("\n");
   const imports = lines.filter((line) => line.startsWith("import "));
   const body = lines.filter((line) => !line.startsWith("import "));
-  return `${[...new Set(imports)].join("\n")}\nexport async function run(serviceUrl: string, adminUrl: string): Promise<void> {\nvoid [serviceUrl, adminUrl];\n${body.join("\n")}\n}\n`;
+  return `${[...new Set(imports)].join("\n")}\nexport async function run(serviceUrl, adminUrl, signals) {\n${body.join("\n")}\n}\n`;
 }
 
 const MANUAL = ["docs", "docs/concepts", "docs/guides", "docs/labs", "docs/reference"].flatMap((folder) =>
@@ -34,6 +35,8 @@ const SHOWN_PITFALLS: Readonly<Record<string, readonly PitfallCode[]>> = {
   "docs/guides/pitfalls.md": ["delay-ignored"],
 };
 
+const POLL = { interval: 10, timeout: 20_000 };
+
 const left: string[] = [];
 afterEach(() => {
   for (const path of left.splice(0)) rmSync(path, { recursive: true, force: true });
@@ -45,7 +48,10 @@ function promisedOutputs(blocks: readonly string[]): string[] {
   return [...blocks.join("\n").matchAll(/console\.log\(.*\n *\/\/ (.*)/g)].map((match) => match[1] as string);
 }
 
-/** Runs blocks against a cluster and returns the lines they printed. */
+/**
+ * Runs blocks against a cluster and returns the lines they printed. A service gets its SIGTERM once it has printed what
+ * its page promises, and must then end.
+ */
 async function runBlocks(name: string, blocks: readonly string[], cluster: Cluster): Promise<readonly string[]> {
   const printed: string[] = [];
   vi.spyOn(console, "log").mockImplementation((...values) => void printed.push(values.map(String).join(" ")));
@@ -56,13 +62,22 @@ async function runBlocks(name: string, blocks: readonly string[], cluster: Clust
   const text = moduleOf(blocks)
     .replace(/"\.\/(data(-\w+)?)"/g, (_, name: string) => JSON.stringify(join(data, name)))
     .replaceAll('"pulsar://localhost:6650"', "serviceUrl")
+    .replace(/\bprocess(?=\.(once|emit)\("SIGTERM")/g, "signals")
     .replaceAll('serviceUrl: "http://localhost:8080"', "serviceUrl: adminUrl")
     .replace(/\b(startClusters?)\((\{|(?=\)))/g, (_, start, brace) => `${start}({ pitfalls: true,${brace ? "" : " }"}`);
   writeFileSync(file, text);
   const { run } = (await import(/* @vite-ignore */ pathToFileURL(file).href)) as {
-    run(...urls: string[]): Promise<void>;
+    run(serviceUrl: string, adminUrl: string, signals: EventEmitter): Promise<void>;
   };
-  await run(cluster.serviceUrl, cluster.adminUrl);
+  const signals = new EventEmitter();
+  const running = run(cluster.serviceUrl, cluster.adminUrl, signals);
+  const stop = async (): Promise<void> => {
+    if (!text.includes('signals.once("SIGTERM"')) return;
+    await expect.poll(() => printed, POLL).toEqual(expect.arrayContaining(promisedOutputs(blocks)));
+    await expect.poll(() => signals.listenerCount("SIGTERM"), POLL).toBe(1);
+    await signals.listeners("SIGTERM")[0]?.();
+  };
+  await Promise.all([running, stop()]);
   return printed;
 }
 
@@ -151,6 +166,12 @@ describe("documentation examples", () => {
   it("do not consume the subscription that keeps dead letters", () => {
     const consuming = PAGES.filter((page) => blocksOf(page).join().includes('subscription: "dead-letters"'));
     expect(consuming).toEqual([]);
+  });
+
+  it("do not close a consumer or a client from a handler", () => {
+    const closing = /^ +(if .*)?(void \w+\.close\(|\w+\.abort\(\))/m;
+    const pages = ["README.md", "packages/client/README.md", ...PAGES];
+    expect(pages.filter((page) => blocksOf(page).some((code) => closing.test(code)))).toEqual([]);
   });
 
   it("are all in a form that a test runs", () => {

@@ -53,7 +53,7 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     ],
     prints: ["42 apples", "exit code 4", "Given up:", "9 plums", "3 figs"],
   },
-  "docs/guides/gateway.md": {
+  "docs/guides/console.md": {
     steps: [BACKLOG, `${OTHER} --seed seed.yaml`, 0, read("orders")],
     prints: ["WebSocket  ws://127.0.0.1:8080/ws/binary", "42 apples"],
   },

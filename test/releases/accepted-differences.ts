@@ -56,7 +56,7 @@ const OF_FIRST_RELEASE: readonly string[] = [
 ];
 
 /**
- * What a program of each release can no longer use. `docs/reference/upgrading.md` names all of it. Do not add to these
+ * What a program of each release can no longer use. The manual's upgrade steps name all of it. Do not add to these
  * lists: keep the old name, and mark it as `@deprecated`.
  */
 export const ACCEPTED_DIFFERENCES: Readonly<Record<string, readonly string[]>> = {

@@ -44,13 +44,49 @@ it("the home page leads to the first guide", async () => {
   await page.getByRole("heading", { name: "Start in five minutes" }).waitFor();
 });
 
-it.each([
-  ["a guide", "dead letter", "Dead letters"],
-  ["a class", "PulsarClient", "PulsarClient"],
-])("search finds %s", async (_, words, title) => {
-  const page = await search(words);
-  await page.locator(RESULTS).filter({ hasText: title }).first().click();
-  await page.getByRole("heading", { name: title }).first().waitFor();
+it("the home page shows code, the console and an icon", async () => {
+  const page = await open("/");
+  expect(await page.locator("pre").innerText()).toContain("defineTopic");
+  expect(await page.getByAltText("The web console").evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
+  expect(await page.locator('link[rel="icon"]').count()).toBe(1);
+});
+
+it("search finds a guide", async () => {
+  const page = await search("dead letter");
+  await page.locator(RESULTS).filter({ hasText: "Dead letters" }).first().click();
+  await page.getByRole("heading", { name: "Dead letters" }).first().waitFor();
+});
+
+it("search says that it is loading, and leaves out the API reference", async () => {
+  const page = await open("/");
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/localSearchIndex/, (route) => released.then(() => route.continue()));
+  await page.getByRole("button", { name: "Search" }).first().click();
+  await page.getByRole("searchbox").fill("PulsarClient");
+  const notice = () => page.locator(".results").evaluate((list) => getComputedStyle(list, "::before").content);
+  expect(await notice()).toContain("Loading");
+  release();
+  await page.locator(RESULTS).first().waitFor();
+  expect(await notice()).toBe("none");
+  expect(await page.locator(`${RESULTS}[href^="/reference/api/"]`).count()).toBe(0);
+});
+
+it("a link to a file of the repository names its path once", async () => {
+  const text = await (await open("/guides/live-pages")).locator("main").innerText();
+  expect(text).toContain("examples/browser is a chat");
+  expect(text).toContain("(examples/browser/app.test.jsx in the repository)");
+});
+
+it.each([1280, 1440, 1600])("code neither wraps nor scrolls in a window of %i px", async (width) => {
+  const page = await open("/guides/services");
+  await page.setViewportSize({ width, height: 800 });
+  const blocks = await page
+    .locator("pre")
+    .evaluateAll((all) =>
+      all.map((pre) => `${getComputedStyle(pre.firstChild).whiteSpace} ${pre.scrollWidth - pre.clientWidth}`),
+    );
+  expect(new Set(blocks)).toEqual(new Set(["pre 0"]));
 });
 
 it("search lists the explanation of an error or a problem first", async () => {
