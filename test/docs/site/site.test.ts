@@ -46,7 +46,7 @@ it("the home page leads to the first guide", async () => {
 
 it("the home page shows code, the console and an icon", async () => {
   const page = await open("/");
-  expect(await page.locator("pre").innerText()).toContain("defineTopic");
+  expect(await page.locator("pre").textContent()).toContain("defineTopic");
   expect(await page.getByAltText("The web console").evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
   expect(await page.locator('link[rel="icon"]').count()).toBe(1);
 });
@@ -59,21 +59,21 @@ it("search finds a guide", async () => {
 
 it("search says that it is loading, and leaves out the API reference", async () => {
   const page = await open("/");
-  let release = () => {};
+  let release: (() => void) | undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(/localSearchIndex/, (route) => released.then(() => route.continue()));
   await page.getByRole("button", { name: "Search" }).first().click();
   await page.getByRole("searchbox").fill("PulsarClient");
   const notice = () => page.locator(".results").evaluate((list) => getComputedStyle(list, "::before").content);
   expect(await notice()).toContain("Loading");
-  release();
+  release?.();
   await page.locator(RESULTS).first().waitFor();
   expect(await notice()).toBe("none");
   expect(await page.locator(`${RESULTS}[href^="/reference/api/"]`).count()).toBe(0);
 });
 
 it("a link to a file of the repository names its path once", async () => {
-  const text = await (await open("/guides/live-pages")).locator("main").innerText();
+  const text = await (await open("/guides/live-pages")).locator("main").textContent();
   expect(text).toContain("examples/browser is a chat");
   expect(text).toContain("(examples/browser/app.test.jsx in the repository)");
 });
