@@ -198,6 +198,8 @@ export default defineConfig({
   srcExclude: ["decisions/**", "README.md"],
   markdown: {
     config(md) {
+      // Vue would drop a line break between code and a link.
+      md.renderer.rules.softbreak = () => " ";
       longNames(md);
       mermaidBlocks(md);
       repositoryLinks(md);

@@ -28,4 +28,9 @@ watch(isDark, draw);
   overflow-x: auto;
   text-align: center;
 }
+
+/* The labels were measured with this height, and the page's own would cut them off. */
+.diagram :deep(p) {
+  line-height: 1.5;
+}
 </style>

@@ -56,7 +56,7 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   /**
    * A regular expression for the topics of one namespace: `tenant/namespace/expression`, or `expression` for topics of
    * `public/default`. It has to match the whole name of a topic. Matching topics that are created later are consumed
-   * from `initialPosition`.
+   * from their first message.
    */
   topicsPattern?: RegExp | string;
   /** The topics that `topicsPattern` can match. Default `PersistentOnly`. */
