@@ -3,7 +3,7 @@ import type { TestUserConfig } from "vitest/config";
 
 /**
  * The subjects of a change. Each has folders, and the names of its files and folders in them. A change needs the suites
- * that name its subject in `after`.
+ * that name its subject in `after`. The folder of a suite needs no subject: a change there selects that suite.
  */
 export const SUBJECTS = {
   consumers: {
@@ -12,7 +12,7 @@ export const SUBJECTS = {
   },
   "producers, readers and connections": {
     "packages/client/src":
-      "client.ts core calls producing reading table-view connection lookup context failover replication auth crypto messages options errors kit observability opentelemetry",
+      "client.ts embedded.ts core calls producing reading consuming/partition table-view connection lookup context failover replication auth crypto messages options errors kit observability opentelemetry",
     test: "failures/faults failures/leaks",
   },
   authentication: { "packages/client/src": "auth", "packages/server/src": "broker/auth" },
@@ -29,11 +29,11 @@ export const SUBJECTS = {
   },
   "the protocol and the runtime": { ".": "protocol", packages: "runtime", test: "interop failures/hostile" },
   brokers: {
-    "packages/server/src": "broker listeners start cluster metrics log",
+    "packages/server/src": "broker listeners start cluster metrics log check-names.ts setting-table.ts",
     test: "interop/differential interop/broker-suite",
   },
   storage: {
-    "packages/server/src": "bookkeeper managed-ledger metadata cluster/data-folder",
+    "packages/server/src": "bookkeeper managed-ledger metadata cluster/data-folder folder-content.ts",
     test: "failures/crash failures/accidents",
   },
   "tiered storage": { "packages/server/src": "offload managed-ledger/tiered" },
@@ -59,9 +59,9 @@ export const SUBJECTS = {
   "the console and the gateway": { packages: "console", "packages/server/src": "gateway", test: "packaging/browser" },
   "exports, dependencies and the build": {
     ".": "scripts package.json package-lock.json",
-    "packages/client/src": "index.ts browser.ts",
-    "packages/server/src": "index.ts",
-    packages: "client/api client/package.json server/api server/package.json",
+    "packages/client/src": "index.ts browser.ts public-names.ts",
+    "packages/server/src": "index.ts lazy-libraries.cjs version.ts",
+    packages: "client/api client/package.json server/api server/image server/package.json",
     test: "packaging releases",
   },
   "set-ups with other software": { test: "packaging/production interop/frameworks" },
@@ -223,7 +223,7 @@ export const SUITES: readonly Suite[] = [
     command: program("failures/crash/run.ts"),
     minutes: 1,
     needs: "Python",
-    example: "--rounds 1",
+    example: "--seed 1 --rounds 2",
     after: { storage: WHOLE },
     fullRun: { own: ["--seed 1 --rounds 6"] },
   },
@@ -269,7 +269,7 @@ export const SUITES: readonly Suite[] = [
       brokers: ["java.test"],
       "tiered storage": ["object-stores"],
       "scalable topics and regions": ["mixed.test java-v5"],
-      "admin routes": ["profile.test"],
+      "admin routes": ["profile.test", 'client.test real.test -t "admin client"'],
       pitfalls: ["pitfalls", 'real.test -t "harms of pitfalls"'],
     },
     fullRun: { clients: WHOLE },
@@ -288,7 +288,7 @@ export const SUITES: readonly Suite[] = [
     checks: "Our server and Pulsar's offloaders read each other's objects.",
     command: project("interop/offload/*"),
     minutes: 3,
-    needs: "Java 17, Maven, Go, micromamba",
+    needs: "Java 17, Maven, micromamba, and test/interop/real-pulsar/offload.sh install",
     example: "-t offloaded",
     fullRun: { clients: WHOLE },
   },

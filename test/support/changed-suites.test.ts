@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { SUBJECTS } from "../suites.ts";
 import { root } from "./bundle.ts";
-import { commandsFor, filesWithoutSubject, pathsOf } from "./changed-suites.ts";
+import { commandsFor, filesWithoutSuite, pathsOf } from "./changed-suites.ts";
 
 it("names only paths that exist", () => {
   const paths = Object.keys(SUBJECTS).flatMap(pathsOf);
@@ -43,8 +43,16 @@ it("selects the suites of outer folders for the product, but not for a test", ()
   expect(commandsFor(["test/interop/addon/program.ts"])).toEqual(["addon"]);
 });
 
-it("names the files that have no subject", () => {
-  expect(filesWithoutSubject(["LICENSE", "docs/start.md", "test/support/a.test.ts"])).toEqual(["LICENSE"]);
+it.each([
+  ["test/interop/cluster/loads.ts", "cluster"],
+  ["test/interop/beside-java/days.ts", "beside-java"],
+  ["test/scenario/ending/rules.ts", "long test/scenario/ending"],
+])("selects the suite that %s belongs to", (file, command) => {
+  expect(commandsFor([file])).toEqual([command]);
+});
+
+it("names the files that select no suite", () => {
+  expect(filesWithoutSuite(["LICENSE", "docs/start.md", "test/support/a.test.ts"])).toEqual(["LICENSE"]);
 });
 
 it("selects a changed long test, unless it was deleted", () => {

@@ -14,33 +14,62 @@ export function pathsOf(subject: Subject): string[] {
   );
 }
 
-function subjectsOf(file: string): Subject[] {
-  const matches = (Object.keys(SUBJECTS) as Subject[]).flatMap((subject) =>
-    pathsOf(subject).flatMap((path) => (isIn(file, path) ? { subject, path } : [])),
+/** A path, and the arguments of `npm run suites` for each run that a change in it needs. */
+interface Need {
+  readonly path: string;
+  readonly commands: readonly string[];
+}
+
+const OF_SUBJECTS = (Object.keys(SUBJECTS) as Subject[]).flatMap((subject): Need[] => {
+  const commands = SUITES.flatMap(({ name, after }) =>
+    (after?.[subject] ?? []).map((args) => `${name} ${args}`.trim()),
   );
+  return pathsOf(subject).map((path) => ({ path, commands }));
+});
+
+/** The folders of the suites that no subject names. */
+const OF_SUITES = SUITES.flatMap(({ name, command }): Need[] => {
+  if (command.kind === "script") return [];
+  const path = command.kind === "program" ? posix.dirname(command.file) : command.files.replace(/\/\*.*/, "");
+  return OF_SUBJECTS.some((need) => need.path === path) ? [] : [{ path, commands: [name] }];
+});
+
+/** Returns the runs that one file needs. */
+function commandsOf(file: string): readonly string[] {
+  const itself = file.endsWith(".long.test.ts") && existsSync(join(root, file)) ? [`long ${file}`] : [];
+  // A test beside the code needs only itself.
+  if (/^(packages|protocol)\/.*\.test\.ts$/.test(file)) return itself;
+  const needs = [...OF_SUBJECTS, ...OF_SUITES].filter(({ path }) => isIn(file, path));
+  if (!file.startsWith("test/")) return needs.flatMap(({ commands }) => commands);
+  // The fixtures of a scenario serve the tests of their folder.
+  if (needs.length === 0 && file.startsWith("test/scenario/") && !file.endsWith(".test.ts"))
+    return [`long ${posix.dirname(file)}`];
   // The folder of one suite can contain those of others, which do not affect it.
-  const isOuter = (path: string): boolean =>
-    file.startsWith("test/") && matches.some((m) => m.path.length > path.length);
-  return matches.filter(({ path }) => !isOuter(path)).map(({ subject }) => subject);
+  const innermost = needs.filter((need) => needs.every(({ path }) => path.length <= need.path.length));
+  return [...innermost.flatMap(({ commands }) => commands), ...itself];
 }
 
-/** Returns the files besides tests that belong to no subject. */
-export function filesWithoutSubject(files: readonly string[]): string[] {
-  return files.filter((file) => !file.endsWith(".test.ts") && subjectsOf(file).length === 0);
+/** Returns the files besides tests that select no suite. */
+export function filesWithoutSuite(files: readonly string[]): string[] {
+  return files.filter((file) => !file.endsWith(".test.ts") && commandsOf(file).length === 0);
 }
 
-/** Returns the arguments of `npm run suites` for each run that the files need. A test beside the code needs only itself. */
+/** Returns the arguments of `npm run suites` for each run that the files need, once, and in the order of the list. */
 export function commandsFor(files: readonly string[]): string[] {
-  const sources = files.filter((file) => !/^(packages|protocol)\/.*\.test\.ts$/.test(file));
-  const subjects = [...new Set(sources.flatMap(subjectsOf))];
-  const longTests = files.filter((file) => file.endsWith(".long.test.ts") && existsSync(join(root, file)));
-  return SUITES.flatMap(({ name, after = {} }) => {
-    const runs = [...new Set(subjects.flatMap((subject) => after[subject] ?? []))];
-    if (name !== "long") return runs.map((args) => `${name} ${args}`.trim());
+  const commands = [...new Set(files.flatMap(commandsOf))];
+  return SUITES.flatMap(({ name }) => {
+    const runs = commands.filter((command) => command.split(" ")[0] === name);
     // One run of the long tests loads the product once, and runs no file twice.
-    const words = new Set([...runs.flatMap((args) => args.split(" ")), ...longTests]);
-    return words.size > 0 ? [`long ${[...words].join(" ")}`] : [];
+    return name === "long" && runs.length > 0 ? [...new Set(runs.join(" ").split(" "))].join(" ") : runs;
   });
+}
+
+/** Returns the files of the repository at a path, also those that git does not track yet. */
+export function filesAt(path: string): string[] {
+  const args = ["--literal-pathspecs", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", path];
+  return execFileSync("git", args, { cwd: root, encoding: "utf8", maxBuffer: 2 ** 26 })
+    .split("\0")
+    .slice(0, -1);
 }
 
 /**

@@ -5,7 +5,7 @@ import { constants } from "node:os";
 import { relative, resolve } from "node:path";
 import { PARTS, type Part, SUITES, type Suite } from "../suites.ts";
 import { root } from "./bundle.ts";
-import { changedFiles, commandsFor, filesWithoutSubject } from "./changed-suites.ts";
+import { changedFiles, commandsFor, filesAt, filesWithoutSuite } from "./changed-suites.ts";
 import { chosenArgument, readArguments, wrongUsage } from "./run-arguments.ts";
 
 const USAGE = `npm run suites                               lists the suites
@@ -61,7 +61,7 @@ function listNeeded(files: readonly string[]): string[] {
   const commands = commandsFor(files);
   console.log(`Suites that they need besides .ci/run: ${commands.length}.`);
   for (const command of commands) console.log(`  npm run suites -- ${command}`);
-  const others = filesWithoutSubject(files);
+  const others = filesWithoutSuite(files);
   if (others.length > 0) console.log(`test/suites.ts names no suite for: ${others.join(", ")}`);
   return commands;
 }
@@ -70,9 +70,16 @@ function listFor(args: string[]): number {
   const { positionals } = readArguments(USAGE, { args, allowPositionals: true });
   if (positionals.length === 0) wrongUsage("for needs the path of a file or folder", USAGE);
   const from = process.env.INIT_CWD ?? root;
-  const paths = positionals.map((path) => relative(root, resolve(from, path)).replaceAll("\\", "/"));
-  console.log(`Paths: ${paths.length}.`);
-  listNeeded(paths);
+  const files = positionals.flatMap((given) => {
+    const path = relative(root, resolve(from, given)).replaceAll("\\", "/") || ".";
+    const found = path.startsWith("../") || path === ".." ? [] : filesAt(path);
+    if (found.length === 0) wrongUsage(`${JSON.stringify(given)} is no file or folder of the repository`, USAGE);
+    // The suites of a folder's sources include its tests.
+    const sources = found.filter((file) => !file.endsWith(".test.ts"));
+    return sources.length > 0 ? sources : found;
+  });
+  console.log(`Files: ${files.length}.`);
+  listNeeded(files);
   return 0;
 }
 

@@ -14,7 +14,7 @@ const run = promisify(execFile);
 /** Returns the code blocks of a guide in a language. */
 const blocksOf = (language: string, guide = "ci.md"): string[] =>
   [
-    ...readFileSync(join(import.meta.dirname, "../../docs/guides", guide), "utf8").matchAll(
+    ...readFileSync(join(import.meta.dirname, "../../../docs/guides", guide), "utf8").matchAll(
       new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, "g"),
     ),
   ].map(([, code]) => code as string);

@@ -115,7 +115,7 @@ const DAMAGES: Record<string, (path: string, dataDir: string, pattern: string) =
   "replaced by another one's": (path, dataDir, pattern) => replace(path, find(...neighbour(dataDir, pattern))),
 };
 
-/** With `--mode full` all files and kinds of damage, otherwise this selection. */
+/** With `TEST_FULL_SIZE=1` all files and kinds of damage, otherwise this selection. */
 const SOME = new Set([
   "metadata/*.log cut to half",
   "metadata restored from an older copy",

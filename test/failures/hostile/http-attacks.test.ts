@@ -7,7 +7,7 @@ import { expectHarmless } from "./expect-harmless.ts";
 import { isFull } from "./full-size.ts";
 import { RawConnection } from "./raw-connection.ts";
 
-/** With `--mode full`, as many topics as in a large cluster. */
+/** With `TEST_FULL_SIZE=1`, as many topics as in a large cluster. */
 const TOPICS = isFull ? 20_000 : 2000;
 
 let server: AttackedServer;

@@ -4,7 +4,7 @@ import { AttackedServer } from "./attacked-server.ts";
 import { isFull } from "./full-size.ts";
 
 const MIB = 1024 * 1024;
-/** With `--mode full`, 10 GB are sent to a server with the default limit. */
+/** With `TEST_FULL_SIZE=1`, 10 GB are sent to a server with the default limit. */
 const LIMIT_BYTES = isFull ? 1024 * MIB : 64 * MIB;
 const PUBLISHED_BYTES = isFull ? 10e9 : 250e6;
 const MESSAGE_BYTES = 10_000;

@@ -20,12 +20,12 @@ export class Waits {
   }
 
   /**
-   * Resolves with the result of a promise. Rejects with the error from `late` after `timeoutMs`. Also rejects when the
+   * Resolves with the result of a promise. Rejects with the error from `timeoutError` after `timeoutMs`. Also rejects when the
    * client is closed.
    */
-  async bounded<T>(asked: Promise<T>, timeoutMs: number, late: () => PulsarError): Promise<T> {
+  async bounded<T>(asked: Promise<T>, timeoutMs: number, timeoutError: () => PulsarError): Promise<T> {
     const onLate = (): never => {
-      throw late();
+      throw timeoutError();
     };
     const timeout = new Timeout(this.#clock, timeoutMs, onLate, { skipsStalls: true });
     const over = this.onEnd((error) => timeout.fail(error));

@@ -18,6 +18,19 @@ it.each([false, true])("resolves with the late result when the time is over (ski
   expect(await result).toBe("late");
 });
 
+it("waits on after a stall of the process only with skipsStalls", async () => {
+  const clock = new ManualClock();
+  const monotonicMs = clock.monotonicMs.bind(clock);
+  let stalledMs = 0;
+  clock.monotonicMs = () => monotonicMs() + stalledMs;
+  const timeouts = [false, true].map((skipsStalls) => new Timeout(clock, 2000, () => "late", { skipsStalls }));
+  for (const _ of [1, 2]) {
+    stalledMs += 60_000;
+    await clock.advance(1000);
+  }
+  expect(timeouts.map(({ isExpired }) => isExpired)).toEqual([true, false]);
+});
+
 it("stops its timer when the work resolves, rejects or throws", async () => {
   const clock = new ManualClock();
   const late = vi.fn();
