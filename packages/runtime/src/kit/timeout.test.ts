@@ -24,10 +24,9 @@ it("waits on after a stall of the process only with skipsStalls", async () => {
   let stalledMs = 0;
   clock.monotonicMs = () => monotonicMs() + stalledMs;
   const timeouts = [false, true].map((skipsStalls) => new Timeout(clock, 2000, () => "late", { skipsStalls }));
-  for (const _ of [1, 2]) {
-    stalledMs += 60_000;
-    await clock.advance(1000);
-  }
+  await clock.advance(1900);
+  stalledMs = 60_000;
+  await clock.advance(100);
   expect(timeouts.map(({ isExpired }) => isExpired)).toEqual([true, false]);
 });
 
