@@ -4,12 +4,22 @@ import { createRequire } from "node:module";
 import { basename, isAbsolute, join, parse, relative, resolve } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 
-/** Replaces modules that browsers do not support by ones that throw an error. */
+/**
+ * Replaces modules that browsers do not support by ones that throw an error. Fails the build if no import has one of the
+ * names, because a module that has moved would be back in the bundle.
+ */
 export function pageStubs(names) {
   return {
     name: "page-stubs",
     setup(setup) {
-      setup.onResolve({ filter: /.*/ }, ({ path }) => (names.includes(path) ? { path, namespace: "stub" } : undefined));
+      const unused = new Set(names);
+      setup.onResolve({ filter: /.*/ }, ({ path }) => {
+        unused.delete(path);
+        return names.includes(path) ? { path, namespace: "stub" } : undefined;
+      });
+      setup.onEnd(() => ({
+        errors: [...unused].map((name) => ({ text: `Update pageStubs: nothing imports ${name}` })),
+      }));
       setup.onLoad({ filter: /.*/, namespace: "stub" }, ({ path }) => ({
         contents: `module.exports = new Proxy({}, { get() { throw new Error(${JSON.stringify(`${path} is not available in browsers`)}); } });`,
       }));

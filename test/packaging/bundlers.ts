@@ -32,13 +32,28 @@ globalThis.produceAndConsume = async (serviceUrl, topic) => {
 };
 `;
 
-const folder = join(project, "page");
-const distOf = (bundler: string): string => join(folder, `dist-${bundler}`);
+const PAGE_WITH_CLUSTER = `import { pulsarHandlers, startTestCluster } from "@pulsewire/server/msw";
+import { getResponse } from "msw";
+globalThis.produceAndConsume = async (_, topic) => {
+  const t = await startTestCluster();
+  const consumer = await t.client.subscribe({ topic, subscription: "s" });
+  await t.client.send(topic, "bundled");
+  const handlers = pulsarHandlers(t, { adminUrl: "https://pulsar.invalid" });
+  const topics = await getResponse(handlers, new Request("https://pulsar.invalid/admin/v2/persistent/public/default"));
+  if (!(await topics.text()).includes(topic)) throw new Error("the handlers do not list the topic");
+  const text = (await consumer.receive()).text();
+  await t.close();
+  return text;
+};
+`;
 
-async function withEsbuild(): Promise<void> {
+const folder = join(project, "page");
+const distOf = (name: string): string => join(folder, `dist-${name}`);
+
+async function withEsbuild(name: string): Promise<void> {
   await build({
     entryPoints: [join(folder, "page.js")],
-    outdir: distOf("esbuild"),
+    outdir: distOf(name),
     bundle: true,
     minify: true,
     splitting: true,
@@ -48,11 +63,11 @@ async function withEsbuild(): Promise<void> {
   });
 }
 
-async function withWebpack(): Promise<void> {
+async function withWebpack(name: string): Promise<void> {
   await fetchPackages(["webpack@5", "webpack-cli@6"]);
   writeFileSync(
     join(folder, "webpack.config.mjs"),
-    `export default { mode: "production", entry: "./page.js", output: { path: ${JSON.stringify(distOf("webpack"))}, filename: "page.js" }, performance: false, optimization: { minimize: false } };`,
+    `export default { mode: "production", entry: "./page.js", output: { path: ${JSON.stringify(distOf(name))}, filename: "page.js" }, performance: false, optimization: { minimize: false } };`,
   );
   await outputOf(
     process.execPath,
@@ -98,12 +113,14 @@ const BUNDLERS = { esbuild: withEsbuild, webpack: withWebpack };
 
 export function testBundler(bundler: keyof typeof BUNDLERS, cluster: () => Cluster): void {
   const browser = forSuite(launchChromium);
-  it(`a page bundled by ${bundler} produces and consumes`, async () => {
+  const run = async (name: string, source: string): Promise<void> => {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(join(folder, "page.js"), PAGE);
-    await BUNDLERS[bundler]();
-    await inPage(browser(), cluster(), bundler);
-  });
+    writeFileSync(join(folder, "page.js"), source);
+    await BUNDLERS[bundler](name);
+    await inPage(browser(), cluster(), name);
+  };
+  it(`a page bundled by ${bundler} produces and consumes`, () => run(bundler, PAGE));
+  it(`a page bundled by ${bundler} runs a cluster of its own`, () => run(`${bundler}-msw`, PAGE_WITH_CLUSTER));
 }
 
 export function testPageSize(cluster: () => Cluster): void {
