@@ -455,12 +455,12 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: "documentation",
-    checks: "The site builds without broken links, and its search and diagrams work.",
+    checks: "The site builds without broken links, and its search, diagrams and playground work.",
     command: project("docs/site/*"),
     minutes: 3,
     needs: "Chromium",
     example: "-t diagrams",
-    after: { "the manual": WHOLE },
+    after: { "the manual": WHOLE, "the console and the gateway": ["playground"], "the test kit": ["playground"] },
     fullRun: { pages: WHOLE },
   },
   {

@@ -4,6 +4,7 @@ import { type DefaultTheme, defineConfig } from "vitepress";
 import { checkAnchors } from "./check-anchors.ts";
 import { longNames } from "./long-names.ts";
 import { mermaidBlocks } from "./mermaid-blocks.ts";
+import { playgroundServer, writePlayground } from "./playground.ts";
 import { repositoryLinks } from "./repository-links.ts";
 import { search } from "./search.ts";
 
@@ -195,7 +196,7 @@ export default defineConfig({
   cleanUrls: true,
   // Otherwise every page contains the data of all sidebars.
   metaChunk: true,
-  srcExclude: ["decisions/**", "README.md"],
+  srcExclude: ["decisions/**", "playground/**", "README.md"],
   markdown: {
     config(md) {
       // Vue would drop a line break between code and a link.
@@ -205,13 +206,19 @@ export default defineConfig({
       repositoryLinks(md);
     },
   },
-  buildEnd: ({ outDir }) => checkAnchors(outDir),
+  vite: { plugins: [playgroundServer()] },
+  async buildEnd({ outDir }) {
+    await writePlayground(join(outDir, "playground"));
+    checkAnchors(outDir);
+  },
   themeConfig: {
     search: { provider: "local", options: search },
     outline: [2, 3],
     nav: [
       { text: "Start", link: "/start" },
       { text: "Guides", link: "/guides/services", activeMatch: "/guides/" },
+      // The playground is not a page of VitePress, whose router leaves links with a target to the browser.
+      { text: "Playground", link: "/playground/", target: "_self" },
       { text: "API", link: "/reference/api/", activeMatch: "/reference/api/" },
     ],
     sidebar: { "/": sidebar, ...apiSidebars() },

@@ -40,6 +40,12 @@ export function repositoryLinks(md: MarkdownRenderer): void {
         if (!/^[^:#/][^:#]*(#|$)/.test(href)) continue;
         const [path, hash] = href.split("#") as [string, string?];
         const file = posix.join(folder, path);
+        if (/^docs\/playground\/?$/.test(file)) {
+          // The playground is not a page of VitePress, which neither checks nor routes a link with a target.
+          token.attrSet("href", `${posix.relative(posix.dirname(page), "playground")}/`);
+          token.attrSet("target", "_self");
+          continue;
+        }
         const address = addressOf(file);
         if (address !== undefined) {
           token.attrSet("href", address + (hash === undefined ? "" : `#${hash}`));

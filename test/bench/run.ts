@@ -36,6 +36,7 @@ import { move } from "./suites/move.ts";
 import { offload, offloadMemory } from "./suites/offload.ts";
 import { outages } from "./suites/outages.ts";
 import { pitfalls } from "./suites/pitfalls.ts";
+import { playground } from "./suites/playground.ts";
 import { publicGateway } from "./suites/public-gateway.ts";
 import { readers } from "./suites/readers.ts";
 import { replication } from "./suites/replication.ts";
@@ -88,6 +89,7 @@ const suites: readonly Suite[] = [
   gateway,
   publicGateway,
   webConsole,
+  playground,
   terminal,
   move,
   durable,

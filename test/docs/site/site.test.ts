@@ -118,6 +118,14 @@ it.each(["/reference/errors", "/guides/troubleshooting"])("the remedies of %s fi
   expect(Math.max(...hiddenPixels)).toBe(0);
 });
 
+it("the navigation leads to the playground, of which other pages load nothing", async () => {
+  const page = await open("/");
+  const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+  expect(loaded.filter((url) => url.includes("/playground/"))).toEqual([]);
+  await page.getByRole("navigation").getByRole("link", { name: "Playground" }).first().click();
+  await page.frameLocator("iframe").getByRole("heading", { name: "orders" }).waitFor();
+});
+
 it("diagrams are drawn", async () => {
   const page = await open("/concepts/messaging");
   await page.locator(".diagram svg").nth(1).waitFor();

@@ -1,0 +1,52 @@
+import { startTestCluster } from "@pulsewire/server/msw";
+import { type ClusterLink, linkTo } from "../cluster-link.ts";
+import { Crew } from "./crew.ts";
+import { Inspector } from "./inspector.ts";
+import { NodeGroup } from "./node-group.ts";
+import { Tally } from "./tally.ts";
+import { Till } from "./till.ts";
+
+/** A cluster, and the shop that uses it. */
+export interface Demo {
+  readonly link: ClusterLink;
+  readonly tally: Tally;
+  readonly till: Till;
+  readonly crew: Crew;
+  readonly inspector: Inspector;
+  readonly brokers: NodeGroup;
+  readonly bookies: NodeGroup;
+}
+
+/** Starts the cluster and the shop, which run until the page closes. */
+export async function startDemo(): Promise<Demo> {
+  const t = await startTestCluster({
+    brokers: 2,
+    bookies: 5,
+    settings: {
+      // Another broker takes over after 2 seconds instead of 30.
+      metadataStoreSessionTimeoutMillis: 2000,
+      brokerDeduplicationEnabled: true,
+      // The cluster keeps the orders of the last minutes for the console, and frees the memory of older ones.
+      defaultRetentionTimeInMinutes: 3,
+      defaultRetentionSizeInMB: 1,
+      managedLedgerMaxEntriesPerLedger: 300,
+      managedLedgerMinLedgerRolloverTimeMinutes: 0,
+      managedLedgerCursorMaxEntriesPerLedger: 300,
+    },
+  });
+  const { faults } = t.cluster;
+  const client = t.createClient({ maxBackoffIntervalMs: 1000 });
+  const link = linkTo(t);
+  const tally = new Tally();
+  const till = new Till(client, tally);
+  const crew = new Crew(client, tally);
+  const inspector = new Inspector(client, link, tally);
+  await crew.want({});
+  void till.run();
+  void inspector.run();
+  const brokers = new NodeGroup(
+    t.cluster.brokers.map(({ urls }, i) => ({ id: urls.brokerId, faults: faults.broker(i) })),
+  );
+  const bookies = new NodeGroup(t.cluster.bookies.map(({ id }) => ({ id, faults: faults.bookie(id) })));
+  return { link, tally, till, crew, inspector, brokers, bookies };
+}

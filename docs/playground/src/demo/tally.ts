@@ -1,0 +1,90 @@
+/** The place of an entry in its topic. */
+export interface Position {
+  readonly ledgerId: number;
+  readonly entryId: number;
+}
+
+/** What the broker has reported about the topic and its subscription. */
+export interface Progress {
+  readonly lastEntry: Position;
+  /** The subscription has finished all entries up to this one. Undefined if the subscription does not exist. */
+  readonly finishedUpTo: Position | undefined;
+}
+
+export interface Counts {
+  /** Orders that the broker has confirmed to the shop. */
+  readonly sent: number;
+  readonly handled: number;
+  readonly waiting: number;
+  readonly dead: number;
+  /** How often a worker has charged an order that was already finished. */
+  readonly repeated: number;
+  /** Confirmed orders that are neither handled, nor dead letters, nor waiting in the subscription. */
+  readonly lost: number;
+}
+
+/** An order that is neither handled nor a dead letter. */
+interface OpenOrder {
+  state: "sending" | "waiting" | "lost";
+  /** The order is in this entry or in an earlier one. */
+  position: Position | undefined;
+}
+
+const OPEN_ORDERS_MAX = 5000;
+
+/** Counts what becomes of the orders. It remembers only the open ones. */
+export class Tally {
+  readonly #open = new Map<number, OpenOrder>();
+  readonly #totals = { sent: 0, handled: 0, dead: 0, repeated: 0 };
+  #lastId = 0;
+
+  get counts(): Counts {
+    const open = { sending: 0, waiting: 0, lost: 0 };
+    for (const { state } of this.#open.values()) open[state]++;
+    return { ...this.#totals, waiting: open.waiting, lost: open.lost };
+  }
+
+  /** Whether the shop must wait, so that the memory of the page stays bounded. */
+  get isFull(): boolean {
+    return this.#open.size >= OPEN_ORDERS_MAX;
+  }
+
+  /** Returns the id of a new order. */
+  begin(): number {
+    this.#open.set(++this.#lastId, { state: "sending", position: undefined });
+    return this.#lastId;
+  }
+
+  /** @param position Undefined if the broker has confirmed a resent order, because that receipt has no position. */
+  confirmed(id: number, position: Position | undefined): void {
+    this.#totals.sent++;
+    // A worker can be faster than the receipt.
+    if (this.#open.has(id)) this.#open.set(id, { state: "waiting", position });
+  }
+
+  /** Ignores ids that the shop has not used, which a visitor can send from the console. */
+  charged(id: number): void {
+    if (this.#open.delete(id)) this.#totals.handled++;
+    else if (id >= 1 && id <= this.#lastId) this.#totals.repeated++;
+  }
+
+  deadLettered(id: number): void {
+    if (this.#open.delete(id)) this.#totals.dead++;
+  }
+
+  /** Compares the confirmed orders with a report, which `read` must request after this call. */
+  async check<Report extends Progress>(read: () => Promise<Report>): Promise<Report> {
+    const confirmed = [...this.#open.values()].filter(({ state }) => state !== "sending");
+    const report = await read();
+    const { lastEntry, finishedUpTo } = report;
+    for (const order of confirmed) {
+      order.position ??= lastEntry;
+      order.state = finishedUpTo !== undefined && isAfter(order.position, finishedUpTo) ? "waiting" : "lost";
+    }
+    return report;
+  }
+}
+
+function isAfter(a: Position, b: Position): boolean {
+  return (a.ledgerId - b.ledgerId || a.entryId - b.entryId) > 0;
+}
