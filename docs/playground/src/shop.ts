@@ -4,6 +4,7 @@ import {
   jsonSchema,
   type MessageId,
   type PulsarClient,
+  type Schema,
   type SubscriptionType,
   type TopicDefinition,
 } from "@pulsewire/client";
@@ -15,7 +16,7 @@ export interface Order {
   card: string;
 }
 
-const schema = jsonSchema<Order>({
+export const schema: Schema<Order> = jsonSchema({
   definition: {
     type: "record",
     name: "Order",

@@ -267,7 +267,7 @@ it("gives each tab its own cluster, and opens the console's addresses after the 
 
 it.each([
   ["has none", "delete Navigator.prototype.serviceWorker"],
-  ["rejects them", "ServiceWorkerContainer.prototype.register = () => Promise.reject(new Error('denied'))"],
+  ["rejects them", "Object.assign(navigator.serviceWorker ?? {}, { register: () => Promise.reject(new Error()) })"],
 ])("says what to do about service workers, and still runs, if the browser %s", async (_, script) => {
   const profile = await newProfile();
   await profile.addInitScript(script);
@@ -303,7 +303,7 @@ it("downloads at most 1.2 MB gzipped, with all tabs of a topic, and nothing from
   await orders("one more");
   for (const name of ["Subscriptions", "Send", "Storage", "Schema", "Graphs", "Settings"]) {
     await frame.getByRole("main").getByRole("link", { name, exact: true }).click();
-    await frame.locator("[aria-current=page]", { hasText: name }).waitFor();
+    await frame.locator("[aria-current=page]", { hasText: name }).first().waitFor();
     await eventually(() => frame.getByText("Loading …").count()).toBe(0);
   }
   const { url, files } = site();

@@ -60,7 +60,7 @@ export class Crew {
     this.#isAdjusting = false;
   }
 
-  #nextStep(): Promise<void> | undefined {
+  #nextStep(): Promise<unknown> | undefined {
     const [oldest] = this.workers;
     // A subscription takes another type only when it has no consumers.
     if (oldest !== undefined && (oldest.type !== this.#type || this.workers.length > this.#size)) {

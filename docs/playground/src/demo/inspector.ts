@@ -1,14 +1,14 @@
 import { defineTopic, type Message, MessageId, type PulsarClient, type Reader } from "@pulsewire/client";
 import type { InternalStats, TopicStats } from "@pulsewire/client/admin";
 import type { ClusterLink } from "../cluster-link.ts";
-import { type Order, orders } from "../shop.ts";
+import { type Order, schema } from "../shop.ts";
 import { pause } from "./pause.ts";
 import type { Position, Progress, Tally } from "./tally.ts";
 
 const TOPIC_PATH = "/admin/v2/persistent/public/default/orders";
 const INTERVAL_MS = 500;
 
-const deadLetters = defineTopic("orders-billing-DLQ", { schema: orders.schema });
+const deadLetters = defineTopic("orders-billing-DLQ", { schema });
 
 interface Report extends Progress {
   /** The ids of the broker that owns the topic, and of the bookies that store its new entries. */

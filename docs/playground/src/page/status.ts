@@ -26,7 +26,7 @@ function problemOf(sendError: string | undefined, isFull: boolean): string {
 
 function workerRow({ name, type, charges, latest }: Worker): HTMLElement {
   const last = latest === undefined ? "" : `, last ${latest.customer}`;
-  return element("li", "", element("b", "", name), ` ${type}, ${charges} orders${last}`);
+  return element("li", "", element("b", "", name), ` ${type}, charged ${charges}${last}`);
 }
 
 function nodeChips({ nodes, dead }: NodeGroup, busyNodes: readonly string[]): HTMLElement[] {
