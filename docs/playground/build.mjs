@@ -50,6 +50,7 @@ export async function buildPlayground() {
       conditions: ["source", "module"],
       // Only `pulsarHandlers` imports MSW, and the playground does not use it.
       external: ["msw"],
+      alias: { "web-console": join(root, "packages/console/src/app/main.tsx") },
       jsx: "automatic",
       loader: { ".svg": "copy" },
       metafile: true,

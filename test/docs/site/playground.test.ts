@@ -302,8 +302,9 @@ it("downloads at most 1.2 MB gzipped, with all tabs of a topic, and nothing from
   await frame.getByText("the card has expired").first().waitFor();
   await orders("one more");
   for (const name of ["Subscriptions", "Send", "Storage", "Schema", "Graphs", "Settings"]) {
-    await frame.getByRole("main").getByRole("link", { name, exact: true }).click();
-    await frame.locator("[aria-current=page]", { hasText: name }).first().waitFor();
+    const tab = frame.getByRole("main").getByRole("link", { name, exact: true });
+    await tab.click();
+    await tab.and(frame.locator("[aria-current=page]")).waitFor();
     await eventually(() => frame.getByText("Loading …").count()).toBe(0);
   }
   const { url, files } = site();

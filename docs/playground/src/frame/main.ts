@@ -18,5 +18,5 @@ else {
   document.querySelector("script")?.setAttribute("src", import.meta.url);
   const view = new URL(consoleUrl + (new URLSearchParams(location.search).get("view") ?? "")).href;
   history.replaceState(null, "", view.startsWith(consoleUrl) ? view : consoleUrl);
-  await import("../../../../packages/console/src/app/main.tsx");
+  await import("web-console");
 }

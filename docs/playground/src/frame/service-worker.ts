@@ -1,6 +1,8 @@
 // A static site has no file for a view of the console, such as `console/brokers`. This worker leads such an address to
 // `console/?view=brokers`. It keeps no state, so the browser can stop it at any time.
 
+export {};
+
 interface FetchEvent extends Event {
   readonly request: Request;
   respondWith(response: Response): void;
