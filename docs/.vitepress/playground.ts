@@ -12,6 +12,8 @@ export async function writePlayground(folder: string): Promise<void> {
 export function playgroundServer(): Plugin {
   return {
     name: "playground",
+    // Vite would otherwise search the HTML files of the playground for dependencies.
+    config: () => ({ optimizeDeps: { entries: [] } }),
     configureServer({ config, middlewares }) {
       const base = `${config.base}playground/`;
       let files: Promise<Map<string, string>> | undefined;

@@ -33,12 +33,12 @@ globalThis.produceAndConsume = async (serviceUrl, topic) => {
 `;
 
 const PAGE_WITH_CLUSTER = `import { pulsarHandlers, startTestCluster } from "@pulsewire/server/msw";
-import { getResponse } from "msw";
+import { getResponse, HttpHandler } from "msw";
 globalThis.produceAndConsume = async (_, topic) => {
   const t = await startTestCluster();
   const consumer = await t.client.subscribe({ topic, subscription: "s" });
   await t.client.send(topic, "bundled");
-  const handlers = pulsarHandlers(t, { adminUrl: "https://pulsar.invalid" });
+  const handlers = pulsarHandlers(t, { adminUrl: "https://pulsar.invalid" }).filter((one) => one instanceof HttpHandler);
   const topics = await getResponse(handlers, new Request("https://pulsar.invalid/admin/v2/persistent/public/default"));
   if (!(await topics.text()).includes(topic)) throw new Error("the handlers do not list the topic");
   const text = (await consumer.receive()).text();
