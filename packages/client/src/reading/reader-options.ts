@@ -44,7 +44,8 @@ export interface ReaderSettings<T = Uint8Array, Topic = string> extends Consumer
   topic: Topic;
   /**
    * The message after which reading starts. Use `MessageId.earliest` or `MessageId.latest` for the start or the end of
-   * the topic. The id of a message needs a topic without partitions, or the name of one partition.
+   * the topic. The id of a message needs a topic without partitions, or the name of one partition. Otherwise
+   * `createReader` rejects with code `InvalidConfiguration`, so use `startPosition` for a partitioned topic.
    */
   startMessageId?: MessageId;
   /**

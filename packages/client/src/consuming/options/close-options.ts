@@ -10,7 +10,7 @@ export interface CloseOptions {
   /**
    * Finishes the messages in progress before closing, so that they are not delivered again. Waits until every received
    * message is acknowledged, negatively acknowledged or retried later, and until the broker has confirmed this. A client
-   * also waits for its transactions and sends. Default false.
+   * also waits for its transactions and sends. Without `drain`, a close still waits for running handlers. Default false.
    */
   drain?: boolean;
   /**

@@ -140,7 +140,7 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   negativeAckRedeliveryBackoff?: RedeliveryBackoff;
   /**
    * Moves messages that were redelivered too often to a dead-letter topic. Needs a Shared or Key_Shared subscription, or
-   * `retryEnable`. Default: messages are redelivered without limit.
+   * `retryEnable`; otherwise `subscribe` rejects. Default: messages are redelivered without limit, unless you set `retryEnable`.
    *
    * @example
    * await client.subscribe({
@@ -153,7 +153,7 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
   deadLetterPolicy?: DeadLetterPolicy<string | (Topic extends string ? never : TopicDefinition<never, unknown>)>;
   /**
    * Enables `consumer.reconsumeLater`, which stores messages in a retry topic. The consumer also reads this topic.
-   * Without a `deadLetterPolicy`, a message is retried up to 16 times. Default false.
+   * Without a `deadLetterPolicy`, a message becomes a dead letter after 16 retries. Default false.
    */
   retryEnable?: boolean;
   /** How a Key_Shared subscription distributes keys to its consumers. Default: the broker splits them evenly. */

@@ -110,7 +110,8 @@ export interface RunOptions<T = Uint8Array> {
   /**
    * Decides what happens to a message whose handler has failed. Default: `reconsumeLater` if the consumer has
    * `retryEnable` and messages are not ordered by key, and otherwise `negativeAcknowledge`. A `FinalError`
-   * and a value that cannot be decoded go to the dead-letter topic, if there is one. Without this function, the client
+   * and a value that cannot be decoded go to the dead-letter topic, if there is one. A value that fits its registered
+   * schema but not the validator gets all its attempts first. Without this function, the client
    * logs each failure. After an `UnavailableError` or a failed probe, only `stop` has an effect.
    */
   onError?: (
