@@ -457,7 +457,7 @@ export const SUITES: readonly Suite[] = [
     name: "documentation",
     checks: "The site builds without broken links, and its search, diagrams and playground work.",
     command: project("docs/site/*"),
-    minutes: 3,
+    minutes: 6,
     needs: "Chromium",
     example: "-t diagrams",
     after: { "the manual": WHOLE, "the console and the gateway": ["playground"], "the test kit": ["playground"] },

@@ -78,13 +78,19 @@ export function pulsarHandlers(
   const urls = routes.map(({ url }) => url);
   serveToPages(cluster);
   offerAdoption(cluster, urls);
+  // Like a reverse proxy, remove the segments of the path that the application's admin URL has.
+  const prefixLength = adminUrl.replace(/\/$/, "").split("/").length - 3;
   const answer = async ({ request }: { request: Request }): Promise<Response> => {
     const { pathname, search } = new URL(request.url);
+    const path = `/${pathname
+      .split("/")
+      .slice(1 + prefixLength)
+      .join("/")}`;
     // Requests in Firefox have no `body` to test.
     const bytes = await request.arrayBuffer();
     const body = bytes.byteLength === 0 ? null : bytes;
     const init: RequestInit = { method: request.method, headers: withoutPage(request.headers), body };
-    return bypassingMsw(cluster.runtime.network).fetch(new Request(new URL(pathname + search, cluster.adminUrl), init));
+    return bypassingMsw(cluster.runtime.network).fetch(new Request(new URL(path + search, cluster.adminUrl), init));
   };
   const links = routes.map((route) =>
     linkTo(route.url).addEventListener("connection", ({ client }) => {

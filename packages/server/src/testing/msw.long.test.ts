@@ -53,6 +53,18 @@ it("a cluster that opens no port serves the application's own URLs", async () =>
   }
 });
 
+it.each(["/pulsar", "/a/admin/"])("serves an admin URL with the path %s", async (path) => {
+  await using t = await startTestCluster({ network: "memory" });
+  const adminUrl = `https://app.example.com${path}`;
+  const server = setupServer(...pulsarHandlers(t, { adminUrl }));
+  server.listen({ onUnhandledRequest: "error" });
+  try {
+    expect(await new PulsarAdmin({ serviceUrl: adminUrl }).tenants.list()).toContain("public");
+  } finally {
+    server.close();
+  }
+});
+
 it("asks no proxy for the URLs that msw serves, and only while it listens", async () => {
   await using t = await startTestCluster({ network: "memory" });
   const server = setupServer(...pulsarHandlers(t, { adminUrl: "https://admin.example.com" }));

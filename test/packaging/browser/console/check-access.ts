@@ -46,6 +46,13 @@ export async function checkAccess(browser: Browser): Promise<void> {
   await signIn(page, "admin");
   await view.open("topic/messages?topic=public/default/orders");
   await view.shows("secret", "reads a topic with a token");
+  await using other = await openPage(browser);
+  const moved = new ConsolePage(other, cluster);
+  await moved.open("");
+  await moved.shows("This cluster needs a token");
+  await other.evaluate(() => history.pushState(null, "", "topic/messages?topic=public/default/orders"));
+  await signIn(other, "admin");
+  await moved.shows("secret", "signs in after a navigation to a deeper view");
 }
 
 export async function signIn(page: Page, token: string): Promise<void> {

@@ -1,8 +1,11 @@
+let atStart: string | undefined;
+
 /** Returns the URL of the web service that serves the console. Behind a reverse proxy, it can have a path. */
 export function clusterUrl(): string {
-  // The script is in `/console/assets/`.
+  // The script is in `/console/assets/`. Its address is relative, so it is only right before the first navigation.
   const { src } = document.querySelector('script[type="module"]') as HTMLScriptElement;
-  return new URL("../../", src).href.slice(0, -1);
+  atStart ??= new URL("../../", src).href.slice(0, -1);
+  return atStart;
 }
 
 /** Returns the address at which a cluster accepts clients over WebSocket. */
