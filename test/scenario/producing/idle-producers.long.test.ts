@@ -69,47 +69,71 @@ describe("an idle producer of client.send", () => {
     expect(await topics()).toHaveLength(Math.max(1, after));
   });
 
+  /** Starts with a producer that has lost its connection, and a topic that has one partition now instead of three. */
+  async function startAway() {
+    const s = await start(3, { pulsarVersion: "4.0" });
+    const { admin, cluster, time } = s.t;
+    await s.done(s.client.send(plain, "before"));
+    const away = cluster.faults.commands.hold("CONNECT");
+    cluster.faults.broker(0).disconnectClients();
+    await time.advance(1000);
+    await s.done(s.remove());
+    await admin.topics.createPartitioned("orders", 1);
+    await admin.subscriptions.create("orders", "s", "earliest");
+    const send = (keys) =>
+      Promise.all(
+        [...keys].map((key) =>
+          s.client.send(plain, key, { key }).then(
+            () => key,
+            ({ code }) => code,
+          ),
+        ),
+      );
+    const readable = async () => (await s.t.messages(plain)).map(({ value }) => value);
+    return { ...s, away, send, readable };
+  }
+
   it.each([
-    ["slow", (faults) => faults.commands.delay("PARTITIONED_METADATA", 5000, { count: 1 })],
-    ["lost", (faults) => faults.commands.drop("PARTITIONED_METADATA", { count: 1 })],
-    [
-      "impossible during an outage",
-      async (faults, time) => {
-        await faults.broker(0).kill();
-        await time.advance(1000);
-        return () => faults.broker(0).restart();
-      },
-    ],
-  ])("sends nothing to its old partitions if the count is %s", async (_, disturb) => {
-    const { t, client, remove, done } = await start(3, { pulsarVersion: "4.0" });
-    const patient = defineTopic("orders", { schema: stringSchema(), sendTimeoutMs: 0 });
-    await done(client.send(patient, "before"));
-    await t.cluster.faults.broker(0).kill();
-    await Promise.all([t.cluster.faults.broker(0).restart(), t.time.advance(5000)]);
-    await done(remove());
-    await t.admin.topics.createPartitioned("orders", 1);
-    await t.admin.subscriptions.create("orders", "s", "earliest");
-    const end = await disturb(t.cluster.faults, t.time);
-    const sends = Promise.all([..."abcdef"].map((key) => client.send(patient, key, { key })));
+    ["slow", (commands) => commands.delay("PARTITIONED_METADATA", 5000, { count: 1 })],
+    ["lost", (commands) => commands.drop("PARTITIONED_METADATA", { count: 1 })],
+  ])("sends nothing to its old partitions if the first count is %s", async (_, disturb) => {
+    const { t, away, send, readable, topics } = await startAway();
+    away.release();
     await t.time.advance(3000);
-    await Promise.all([typeof end === "function" && end(), t.time.advance(60_000)]);
-    expect((await done(sends)).map(({ partition }) => partition)).toEqual([0, 0, 0, 0, 0, 0]);
-    expect((await t.messages(plain)).map(({ value }) => value).join("")).toBe("abcdef");
+    disturb(t.cluster.faults.commands);
+    const sends = send("abcdef");
+    await t.time.advance(2000);
+    expect([await sends, await readable()]).toEqual([[..."abcdef"], [..."abcdef"]]);
+    expect(await topics()).toHaveLength(1);
   });
 
-  it("rejects a message that waits for the count until its send timeout, and sends the next one", async () => {
-    const { t, client, unload, done } = await start(2);
-    const hasty = defineTopic("orders", { schema: stringSchema(), sendTimeoutMs: 2000 });
-    await t.admin.subscriptions.create("orders", "s", "earliest");
-    await done(client.send(hasty, "a", { key: "k" }));
+  it("rejects the messages of an outage whose partitions are gone afterwards, and stores the others", async () => {
+    const { t, away, send, readable, topics, done } = await startAway();
+    const sends = send("abcdef");
+    await t.time.advance(2000);
+    away.release();
+    const results = await done(sends);
+    expect(results).toContain("TopicNotFound");
+    expect(await done(send("ghi"))).toEqual([..."ghi"]);
+    expect(await readable()).toEqual([...results.filter((result) => result !== "TopicNotFound"), ..."ghi"]);
+    expect(await topics()).toHaveLength(1);
+  });
+
+  it("reports a count that keeps failing, and sends again once it succeeds", async () => {
+    const { t, client, unload, done, logs } = await start(2);
+    await done(client.send(plain, "a"));
     await unload();
-    const held = t.cluster.faults.commands.hold("PARTITIONED_METADATA");
-    const failure = client.send(hasty, "b", { key: "k" }).catch((error) => error);
-    await t.time.advance(2100);
-    expect(await failure).toMatchObject({ code: "Timeout" });
-    held.release();
-    await done(client.send(hasty, "c", { key: "k" }));
-    expect((await t.messages(plain)).map(({ value }) => value)).toEqual(["a", "c"]);
+    const outage = t.cluster.faults.metadata.unavailable();
+    const failure = client.send(plain, "b").catch((error) => error);
+    await t.time.advance(20_000);
+    expect(client.health().ready).toBe(false);
+    await t.time.advance(15_000);
+    expect(await failure).toMatchObject({ code: "Timeout", message: expect.stringMatching(/metadata/i) });
+    expect(logs).not.toEqual([]);
+    outage[Symbol.dispose]();
+    const sent = client.send(plain, "c");
+    await t.time.advance(5000);
+    await expect(sent).resolves.toMatchObject({ isDuplicate: false });
   });
 
   it("neither waits for a partition that is refused slowly, nor reports its recovery", async () => {

@@ -3,6 +3,7 @@ import { deferred, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { Deadline } from "../context/deadline.ts";
 import { MessageId } from "../messages/message-id.ts";
+import { openTelemetry } from "../opentelemetry/index.ts";
 import { acks, start } from "../testing/consumer-fixture.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { isSettled, memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";
@@ -45,6 +46,15 @@ function confirmLastSend({ broker }) {
 }
 
 describe("a client", () => {
+  it("closes its telemetry last", async () => {
+    const close = vi.fn();
+    const f = await startFixture({ telemetry: Object.assign(openTelemetry(), { close }) });
+    const closing = f.client.close();
+    expect(close).not.toHaveBeenCalled();
+    await closedIn(f, 0, closing);
+    expect(close).toHaveBeenCalledOnce();
+  });
+
   it.each([undefined, DRAIN])("closes everything once, and leaves no timer: %j", async (options) => {
     const f = await start();
     await Promise.all([f.client.createProducer({ topic: "out" }), f.client.createReader(READER)]);

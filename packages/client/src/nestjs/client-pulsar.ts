@@ -362,6 +362,8 @@ export class ClientPulsar extends ClientProxy {
     const ended = Promise.allSettled([work]);
     this.#closeLimit = clock && new Timeout(clock, timeoutMs, () => undefined, { skipsStalls: true, keepAlive: true });
     await (this.#closeLimit?.run(() => ended) ?? ended);
+    // An event can have restarted the time since the wait has ended.
+    this.#closeLimit?.cancel();
     this.#closeLimit = undefined;
   }
 }

@@ -3,8 +3,7 @@ import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { STALLED_MS, within } from "../context/deadline.ts";
 import { retrying } from "../context/retry.ts";
-import { RetryTimer } from "../context/retry-timer.ts";
-import { PulsarError, TimeoutError, toPulsarError } from "../errors/errors.ts";
+import { PulsarError, TimeoutError } from "../errors/errors.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
@@ -17,7 +16,7 @@ import { PartitionProducer } from "./partition/partition-producer.ts";
 import type { MessageTarget, PartitionSends, ProducerPartitions } from "./producer-partitions.ts";
 import { SendLine } from "./send-line.ts";
 
-/** Maximum time in ms for which messages wait for the number of partitions, unless the producer has rested. They then use the known ones. */
+/** Maximum time in ms for which messages wait for the number of partitions. They then use the known ones. */
 const RECOUNT_MS_MAX = 1000;
 
 /** A partition that is being opened. */
@@ -43,8 +42,9 @@ export class TopicPartitions implements ProducerPartitions {
   #ended: PulsarError | undefined;
   /** Whether another topic may have the name now, because it was created again or is on another cluster. */
   #mayBeReplaced = false;
-  /** Whether a partition has rested since the last count. It would not have heard of a deletion. */
-  #hasRested = false;
+  /** Whether a partition has been idle without a registration since the last count. It would not have heard of a deletion. */
+  #wasAway = false;
+  #confirming: Promise<void> | undefined;
   #recounting: Promise<void> | undefined;
   /** The new partition that is being opened before messages can use it. */
   #adding: PartitionProducer | undefined;
@@ -251,28 +251,24 @@ export class TopicPartitions implements ProducerPartitions {
         this.#ended ??= error;
         if (isMissing(error)) this.#mayBeReplaced = true;
       },
-      onTopicLeft: (rests = false) => {
+      onTopicLeft: () => {
         this.#mayBeReplaced = true;
-        this.#hasRested ||= rests;
       },
+      onIdleAway: () => {
+        this.#wasAway = true;
+      },
+      whenConfirmed: () => this.#whenConfirmed(),
     });
   }
 
   /** Follows a topic that may have been replaced. Never rejects, because the partitions report their own errors. */
   async #recount(): Promise<void> {
-    const { lookup, waits, logger } = this.#context;
+    const { waits, logger } = this.#context;
     const topic = this.#options.topic.toString();
     const late = (): PulsarError => new TimeoutError(`no response within ${RECOUNT_MS_MAX} ms`);
-    // After a rest, a missing topic is created as for a new producer.
-    const creates = this.#hasRested;
     this.#mayBeReplaced = false;
-    this.#hasRested = false;
     try {
-      if (creates && !this.#isRegistered) await this.#recountUntilKnown();
-      else {
-        const resized = lookup.partitionCount(topic, creates).then((count) => this.#resize(count));
-        await waits.bounded(resized, RECOUNT_MS_MAX, late);
-      }
+      await waits.bounded(this.#count(), RECOUNT_MS_MAX, late);
     } catch (error) {
       logger.debug(`${topic}: cannot count the partitions again: ${String(error)}`);
       this.#mayBeReplaced ||= this.#partitions.some(({ ended }) => isMissing(ended));
@@ -280,31 +276,24 @@ export class TopicPartitions implements ProducerPartitions {
     this.#recounting = undefined;
   }
 
-  /** Whether a broker knows one of the partitions' producers, and would report a deletion of the topic. */
-  get #isRegistered(): boolean {
-    return this.#partitions.some((p) => p.connected && this.#options.rest?.resting.has(p) !== true);
+  /**
+   * Lets a partition register again only after a count, unless a registered one shows that the topic still exists. Some
+   * brokers would create a deleted partition again, and no consumer would read it.
+   */
+  #whenConfirmed(): Promise<void> | undefined {
+    const isRegistered = (p: PartitionProducer): boolean => p.connected && !this.#options.rest?.resting.has(p);
+    if (!this.#wasAway || this.#partitions.some(isRegistered)) return undefined;
+    this.#confirming ??= this.#count().finally(() => {
+      this.#confirming = undefined;
+    });
+    return this.#confirming;
   }
 
-  /**
-   * Asks until the cluster answers. The old partitions are no fallback after a rest, because some brokers would create
-   * deleted ones again, and no consumer would read them. A lasting refusal ends the producer, as it would fail a new one.
-   */
-  async #recountUntilKnown(): Promise<void> {
-    const { lookup, waits } = this.#context;
-    const timer = new RetryTimer(this.#context, true);
-    while (!this.#closed) {
-      try {
-        return this.#resize(await lookup.partitionCount(this.#options.topic.toString(), true));
-      } catch (thrown) {
-        const error = toPulsarError(thrown);
-        // A producer that was open outlasts a renewal of its credentials.
-        if (!error.retryable && error.code !== "AuthenticationError") {
-          for (const partition of this.#partitions) partition.abort(error);
-          return;
-        }
-        await waits.pause(timer.nextMs(true, error), timer);
-      }
-    }
+  async #count(): Promise<void> {
+    // After an idle time, a missing topic is created as for a new producer.
+    const count = await this.#context.lookup.partitionCount(this.#options.topic.toString(), this.#wasAway);
+    this.#wasAway = false;
+    this.#resize(count);
   }
 
   /** Keeps the partitions that the topic still has, and replaces all others. */

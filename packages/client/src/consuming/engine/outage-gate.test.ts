@@ -17,7 +17,7 @@ const FINAL = new FinalError("never");
 const down = (retryAfterMs?) => new UnavailableError("down", { retryAfterMs });
 
 /** Drives a gate as workers do. Without `random`, the waits have no jitter. */
-function gateWith(breaker, { random = 0, deadLetterPolicy } = {}) {
+function gateWith(breaker, { random = 0, deadLetterPolicy, isolated = (call) => call() } = {}) {
   const clock = new ManualClock();
   const lines = [];
   const stalls = new Stalls(clock, { write: (line) => lines.push(line) > 0 });
@@ -36,7 +36,7 @@ function gateWith(breaker, { random = 0, deadLetterPolicy } = {}) {
     context: { stalls, runtime: { clock, random: { float: () => random } } },
     breaker,
     concurrency: 1,
-    isolated: (call) => call(),
+    isolated,
     wake: () => workers.wakes++,
     waiting: () => workers.waiting.length,
     hasWork: () => workers.hasWork,
@@ -593,4 +593,12 @@ describe("a suspicion", () => {
     workers.waiting = [messageOf("b")];
     expect(await fail(BAD, start("a", { attempt: 2 }))).toBeUndefined();
   });
+});
+
+it("calls the probe outside the context of the failed call", async () => {
+  const steps = [];
+  const isolated = (call) => steps.push("isolated") && call();
+  const { clock, fail } = gateWith({ probe: () => void steps.push("probe"), probeTimeoutMs: 1000 }, { isolated });
+  await Promise.all([fail(BAD), clock.advance(100)]);
+  expect(steps).toEqual(["isolated", "probe"]);
 });

@@ -53,7 +53,11 @@ export interface PartitionProducerOptions {
   readonly timer: BatchTimer;
   readonly access: ExclusiveAccess;
   /** Called when the broker has closed the topic, the client has left its cluster, or the producer begins to rest. */
-  readonly onTopicLeft?: (rests?: boolean) => void;
+  readonly onTopicLeft?: () => void;
+  /** Called when a producer that can rest is idle without a registration, and so would not hear of a deletion. */
+  readonly onIdleAway?: () => void;
+  /** Returns what a registration must wait for, if anything. If that rejects, the attempt fails with its error. */
+  readonly whenConfirmed?: () => Promise<void> | undefined;
   /** Called when a producer that has been open accepts no more messages. */
   readonly onEnded?: (error: PulsarError) => void;
   /** The first hash of each entry bucket but the first one. Only for a segment of a scalable topic. */
@@ -115,6 +119,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
   readonly #findStored: PartitionProducerOptions["findStored"];
   readonly #onEnded: PartitionProducerOptions["onEnded"];
   readonly #onTopicLeft: PartitionProducerOptions["onTopicLeft"];
+  readonly #onIdleAway: PartitionProducerOptions["onIdleAway"];
+  readonly #whenConfirmed: PartitionProducerOptions["whenConfirmed"];
   readonly #access: ExclusiveAccess | undefined;
   /** The entry whose schema is being registered. */
   #awaitingSchema: PendingSend | undefined;
@@ -147,6 +153,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#findStored = own.findStored;
     this.#onEnded = own.onEnded;
     this.#onTopicLeft = own.onTopicLeft;
+    this.#onIdleAway = own.onIdleAway;
+    this.#whenConfirmed = own.whenConfirmed;
     this.#access = options.accessMode === "Shared" ? undefined : own.access;
     this.#switches = context.service.switches;
     this.#createdMs = context.runtime.clock.now();
@@ -423,6 +431,7 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
 
   onDetached(detachment: Detachment): void {
     this.#options.rest?.resting.delete(this);
+    if (this.#options.rest?.isIdle()) this.#onIdleAway?.();
     // The connection ignores later receipts, even if it stays open.
     this.#queue.lostAnswers();
     this.#queue.disconnect();
@@ -569,7 +578,8 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
     this.#wire.detach();
     connection.attachProducer(this.#registration.producerId, this);
     rest.resting.add(this);
-    this.#onTopicLeft?.(true);
+    this.#onIdleAway?.();
+    this.#onTopicLeft?.();
     return true;
   }
 
@@ -582,6 +592,11 @@ export class PartitionProducer implements ProducerHandler, SendQueueOwner, Acces
 
   async #attach(connection: Connection): Promise<void> {
     this.#wire.detach();
+    const confirming = this.#whenConfirmed?.();
+    if (confirming !== undefined) {
+      await confirming;
+      if (this.ended !== undefined) return;
+    }
     if (this.#access?.mayHold(this) === false) {
       this.#attachment.onAccepted();
       await this.#access.whenAllowed(this);
