@@ -393,6 +393,28 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     allows: ({ plan, baseline }) =>
       hasWay(plan, "switched") ? { "needless dispatched bytes": historyBytesOf(baseline) } : {},
   },
+  {
+    name: "resting producers",
+    reason:
+      "Pulsar creates a deleted topic again for a producer that registers, and 4.0 even its deleted partitions. After an " +
+      "interruption, an idle producer therefore waits for its next message, which first counts the partitions and looks them up.",
+    against: [V1, V2, V3],
+    allows({ plan, baseline, candidate }) {
+      const senders = count(plan.program.parts, ({ way }) => way === "client.send");
+      const letterWriters = baseline.deadLetters.length > 0 ? handlesOf(plan, ["worker"]) : 0;
+      const returns = (senders + letterWriters) * interruptionsOf(plan);
+      if (returns === 0) return {};
+      // A broker that refuses lookups also refuses the count, which is then repeated in their place.
+      const refused = count(baseline.traffic.requests, ({ command, isRefused }) => isRefused && command === "LOOKUP");
+      const refusedReturns = logged(candidate, /producer disconnected: (?!Connection)/);
+      return {
+        "PARTITIONED_METADATA requests": returns + refused,
+        "LOOKUP requests": returns * partitionsOf(plan) * plan.day.brokers,
+        "longest delay ms": 25,
+        warnings: Math.min(refusedReturns, returns * partitionsOf(plan)),
+      };
+    },
+  },
 ];
 
 function logged({ warnings }: Observations, pattern: RegExp): number {
