@@ -467,7 +467,7 @@ export const SUITES: readonly Suite[] = [
     name: "sim:mutations",
     checks: "The simulations notice known defects.",
     command: program("simulation/mutations/run.ts"),
-    minutes: 60,
+    minutes: 20,
     example: '--only "recovery stops at the LAC"',
     after: { simulations: ["--every 24"] },
     fullRun: { mutations: WHOLE },
