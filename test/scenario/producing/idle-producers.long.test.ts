@@ -245,6 +245,16 @@ describe("an idle producer of client.send", () => {
     expect(await t.messages(plain)).toHaveLength(2);
   });
 
+  it("stores a message before a close although its partition registers after the others", async () => {
+    const { t, client, unload, done } = await start(3);
+    await t.admin.subscriptions.create("orders", "s", "earliest");
+    const { partition } = await done(client.send(plain, "a", { key: "k" }));
+    await unload();
+    t.cluster.faults.commands.delay("PRODUCER", 100, { topic: `orders-partition-${partition}` });
+    await done(Promise.all([client.send(plain, "b", { key: "k" }), client.close()]));
+    expect(await t.messages(plain)).toHaveLength(2);
+  });
+
   it("sends its next message in a transaction", async () => {
     const { t, client, unload, done } = await start(2, { transactionCoordinatorEnabled: true });
     await t.admin.subscriptions.create("orders", "s", "earliest");

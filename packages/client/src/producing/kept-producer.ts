@@ -24,6 +24,8 @@ export class KeptProducer {
   readonly #isStandby: boolean;
   #producer: TopicProducer | undefined;
   #opening: Promise<void> | undefined;
+  /** The first attempts of the partitions that are waking. Messages only wait for one of them. */
+  #waking: Promise<unknown> | undefined;
   /** The messages that wait for the producer. */
   readonly #line: SendLine;
 
@@ -79,8 +81,10 @@ export class KeptProducer {
 
   /** Resolves once the waiting messages are with the producer, with false if it could not open. */
   async whenOpen(): Promise<boolean> {
-    if (this.#line.isEmpty) return true;
+    if (this.#line.isEmpty && this.#waking === undefined) return true;
     await this.#line.whenLeft();
+    // A close would reject the messages of a partition that has not registered yet.
+    if (this.#waking !== undefined && this.#producer?.isIdle === false) await this.#waking;
     return this.#producer !== undefined;
   }
 
@@ -109,6 +113,10 @@ export class KeptProducer {
     const { resting } = this.#rest;
     const isRegistered = producer.sends.filter(({ connected }) => connected).length > resting.size;
     const attempts = [...resting].map((partition) => partition.wake());
+    const waking: Promise<void> = Promise.all([this.#waking, ...attempts]).then(() => {
+      if (this.#waking === waking) this.#waking = undefined;
+    });
+    this.#waking = waking;
     if (!isRegistered && attempts.length > 0) await Promise.race(attempts);
   }
 
