@@ -11,20 +11,33 @@ const FONT = 'font-family="sans-serif" font-size="12"';
 const GREY = "#808080";
 const BLUE = "#3b82f6";
 
-/** Draws the metrics of a lab over virtual time, one below the other, as SVG. Dashed lines separate the steps. */
+/**
+ * Draws the metrics of a lab, one below the other, as SVG. Each step gets the same width, because one can take a second and
+ * the next one hours. Dashed lines separate the steps, and their durations stand below them.
+ */
 export function drawGraph({ title, metrics, steps, samples }: LabReport): string {
-  const endMs = Math.max(1, samples.at(-1)?.atMs ?? 0);
-  const x = (atMs: number): number => round(LEFT + ((WIDTH - LEFT - RIGHT) * atMs) / endMs);
+  const x = (step: number): number => round(LEFT + ((WIDTH - LEFT - RIGHT) * step) / steps.length);
   const height = TOP + metrics.length * PANEL_HEIGHT;
-  const borders = steps.slice(0, -1).map(({ toMs }) => x(toMs));
-  const numbers = steps.map(({ fromMs, toMs }, i) => text((x(fromMs) + x(toMs)) / 2, 14, `${i + 1}`, "middle"));
+  const borders = steps.slice(1).map((_, i) => x(i + 1));
+  const labels = steps.flatMap(({ fromMs, toMs }, i) => [
+    text(x(i + 0.5), 14, `${i + 1}`, "middle"),
+    text(x(i + 0.5), height, shortTime(toMs - fromMs), "middle"),
+  ]);
+  // A later sample of the same moment ends a step, so it is that step's `after`.
+  const moments = samples.filter(({ atMs }, i) => atMs !== samples[i - 1]?.atMs);
+  const places = steps.flatMap(({ fromMs, toMs, before, after }, i) => [
+    { at: x(i), values: before },
+    ...moments
+      .filter(({ atMs }) => atMs > fromMs && atMs <= toMs)
+      .map(({ atMs, values }) => ({ at: x(i + (atMs - fromMs) / (toMs - fromMs)), values })),
+    { at: x(i + 1), values: after },
+  ]);
   const panels = metrics.flatMap(({ name, meaning }, i) => {
     const top = TOP + i * PANEL_HEIGHT + 18;
-    const values = samples.map((sample) => sample.values[i] ?? 0);
-    const max = Math.max(1, ...values);
+    const max = Math.max(1, ...places.map(({ values }) => values[i] ?? 0));
     const bottom = top + PLOT_HEIGHT;
     const y = (value: number): number => round(bottom - (PLOT_HEIGHT * value) / max);
-    const points = samples.map(({ atMs }, at) => `${x(atMs)},${y(values[at] ?? 0)}`);
+    const points = places.map(({ at, values }) => `${at},${y(values[i] ?? 0)}`);
     return [
       text(LEFT, top - 6, `${name}: ${meaning}`, "start", BLUE),
       text(LEFT - 6, top + 10, shortNumber(max), "end"),
@@ -37,9 +50,9 @@ export function drawGraph({ title, metrics, steps, samples }: LabReport): string
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height + 8}" role="img" aria-label="${escaped(title)}">`,
     text(LEFT - 6, 14, "step", "end"),
-    ...numbers,
+    text(LEFT - 6, height, "takes", "end"),
+    ...labels,
     ...panels,
-    text(WIDTH - RIGHT, height, shortTime(endMs), "end"),
     "</svg>\n",
   ].join("\n");
 }

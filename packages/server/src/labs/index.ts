@@ -14,6 +14,7 @@ export type { Lab, LabReport } from "./run-lab.ts";
 
 /** All labs, in the order in which `pulsewire lab` lists them. */
 export const LABS: readonly Lab[] = [
+  lifeOfAnEntry,
   zombieBroker,
   metadataDegraded,
   storagePinned,
@@ -21,5 +22,4 @@ export const LABS: readonly Lab[] = [
   tooFewBookies,
   replicationLag,
   slowBookie,
-  lifeOfAnEntry,
 ];

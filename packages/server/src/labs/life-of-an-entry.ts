@@ -58,8 +58,7 @@ export const lifeOfAnEntry: Lab = createLab<LabCluster, State>({
   summary:
     "A ledger spreads its entries over five bookies, confirms them in order, replaces a bookie, and is offloaded.",
   metrics: [
-    { name: "pulsar_storage_size", meaning: "bytes of confirmed entries, with their copies" },
-    { name: "pulsar_in_messages_total", meaning: "messages since the topic was loaded" },
+    { name: "pulsar_storage_size", meaning: "bytes of confirmed entries with their copies, even after an offload" },
     { name: "pulsar_storage_offloaded_size", meaning: "bytes in tiered storage" },
   ],
   start(logger) {

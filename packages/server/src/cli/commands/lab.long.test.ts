@@ -8,7 +8,7 @@ it("lists the labs without a name", async () => {
   const [code, output] = await runCli("lab");
   expect(code).toBe(0);
   expect(output.split("\n")).toHaveLength(8);
-  expect(output).toMatch(/^zombie-broker +A broker pauses/);
+  expect(output).toMatch(/^zombie-broker +A broker pauses/m);
 });
 
 it("runs a lab, prints its steps and draws a graph", async () => {
