@@ -53,11 +53,15 @@ export class FollowingClock implements Clock {
   }
 
   #add(arm: () => Timer): Timer {
-    const entry = { arm, timer: arm() };
+    let entry: Entry | undefined = { arm, timer: arm() };
     this.#entries.add(entry);
     return {
       cancel: () => {
-        if (this.#entries.delete(entry)) entry.timer.cancel();
+        if (entry === undefined) return;
+        this.#entries.delete(entry);
+        entry.timer.cancel();
+        // msw never releases a client. Its old timers would keep the clock of a closed cluster, and thereby the cluster.
+        entry = undefined;
       },
     };
   }

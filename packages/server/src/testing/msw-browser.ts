@@ -9,5 +9,5 @@ export type { TestCluster, TestClusterOptions } from "./test-cluster.ts";
 /** Starts a cluster in this page. `network` is always `memory`, because a page cannot open ports. */
 export async function startTestCluster(options: TestClusterOptions = {}): Promise<TestCluster> {
   const platform = { ...createWebRuntime(), messenger: createMemoryMessenger() };
-  return startTestClusterOn(platform, { network: "memory", ...options });
+  return startTestClusterOn(platform, { ...options, network: options.network ?? "memory" });
 }

@@ -92,16 +92,25 @@ export function pulsarHandlers(
     const init: RequestInit = { method: request.method, headers: withoutPage(request.headers), body };
     return bypassingMsw(cluster.runtime.network).fetch(new Request(new URL(path + search, cluster.adminUrl), init));
   };
-  const links = routes.map((route) =>
-    linkTo(route.url).addEventListener("connection", ({ client }) => {
-      if (taken.has(client)) return;
-      taken.add(client);
-      void serve(route, client as unknown as InterceptedClient);
-    }),
-  );
+  const links = routes.map(socketHandlerOf);
   const rest = restPatterns(adminUrl).map((pattern) => http.all(pattern, answer));
   const ownUrls = cluster.hasPorts ? urlsOf(cluster.cluster).filter((url) => url?.startsWith("http")) : [];
   return [...refuseUpgrades(urls), ...links, ...rest, ...ownUrls.map((url) => http.all(`${url}/*`, passthrough))];
+}
+
+/** msw keeps a handler as long as any socket that it has served, so the handler forgets its cluster when that closes. */
+function socketHandlerOf(given: Route): WebSocketHandler {
+  let route: Route | undefined = given;
+  void given.cluster.closing.then(() => {
+    route = undefined;
+  });
+  return linkTo(given.url).addEventListener("connection", ({ client }) => {
+    if (taken.has(client)) return;
+    taken.add(client);
+    const intercepted = client as unknown as InterceptedClient;
+    if (route === undefined) intercepted.close(INTERNAL_ERROR, "The test cluster is closed");
+    else serve(intercepted, openChannel(route, intercepted));
+  });
 }
 
 /** Returns the patterns of the URLs that belong to the REST API at an application's admin URL. */
@@ -172,38 +181,40 @@ function socketSpellings(url: string): string[] {
   return spellings(withPath).map((one) => one.replace(/^(ws:\/\/[^/]+):80(?=\/)|^(wss:\/\/[^/]+):443(?=\/)/, "$1$2"));
 }
 
-/** Connects an intercepted WebSocket to a broker, and passes on frames in both directions. */
-async function serve(route: Route, client: InterceptedClient): Promise<void> {
-  const early: (Uint8Array | string)[] = [];
-  let channel: Channel | undefined;
-  let left = false;
-  client.addEventListener("message", ({ data }) => {
-    void messageOf(data).then((message) => {
-      if (channel === undefined) early.push(message);
-      else write(channel, message);
-    });
-  });
-  client.addEventListener("close", () => {
-    left = true;
-    channel?.close();
-  });
+/** Connects an intercepted WebSocket to a broker, and passes on the broker's frames. Closes the socket if that fails. */
+async function openChannel(route: Route, client: InterceptedClient): Promise<Channel | undefined> {
   try {
-    const opened = await connectOver(route, { owner: client.socket?.owner });
-    opened.setSink({
+    const channel = await connectOver(route, { owner: client.socket?.owner });
+    channel.setSink({
       // Copy the data. msw keeps it until the application reads it, but the cluster may reuse the buffer.
       onData: (chunk) => client.send(new Uint8Array(chunk).buffer),
       onDrain: () => undefined,
-      onClose: (error) => {
-        if (error instanceof ViolationError) client.close(error.status.code, error.status.reason);
-        else client.close(error === undefined ? 1000 : INTERNAL_ERROR);
-      },
+      // msw delivers each frame in a microtask, and drops it if the socket is closing by then.
+      onClose: (error) =>
+        queueMicrotask(() => {
+          if (error instanceof ViolationError) client.close(error.status.code, error.status.reason);
+          else client.close(error === undefined ? 1000 : INTERNAL_ERROR);
+        }),
     });
-    if (left) opened.close();
-    for (const message of early) write(opened, message);
-    channel = opened;
+    return channel;
   } catch (error) {
     client.close(INTERNAL_ERROR, String(error).slice(0, 100));
+    return undefined;
   }
+}
+
+/** Passes the application's frames to the broker, and then its close, in their order. */
+function serve(client: InterceptedClient, opening: Promise<Channel | undefined>): void {
+  let queue = opening;
+  client.addEventListener("message", ({ data }) => {
+    queue = Promise.all([queue, messageOf(data)]).then(([channel, message]) => {
+      if (channel !== undefined) write(channel, message);
+      return channel;
+    });
+  });
+  client.addEventListener("close", () => {
+    queue = queue.then((channel) => void channel?.close());
+  });
 }
 
 function write(channel: Channel, message: Uint8Array | string): void {

@@ -1,4 +1,7 @@
 import { once } from "node:events";
+import { setImmediate } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { deferred } from "@pulsewire/runtime";
@@ -172,6 +175,45 @@ it("serves the URLs of a cluster with several brokers", async () => {
   } finally {
     server.close();
   }
+});
+
+it("delivers the frame that a broker sends just before it closes the connection", async () => {
+  const settings = {
+    authenticationEnabled: true,
+    authenticationProviders: "org.apache.pulsar.broker.authentication.AuthenticationProviderToken",
+    tokenSecretKey: `data:;base64,${Buffer.alloc(32, 7).toString("base64")}`,
+  };
+  await using t = await startTestCluster({ network: "memory", settings });
+  using _ = listen(t, URL_OF_THE_APP);
+  await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, operationTimeoutMs: 3000, logger: SILENT });
+  await expect(client.createProducer({ topic: "orders" })).rejects.toMatchObject({ code: "AuthenticationError" });
+});
+
+it("lets go of a closed cluster, although msw keeps the handlers of its sockets", async () => {
+  const use = async () => {
+    await using t = await startTestCluster({ network: "memory" });
+    const handlers = pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP });
+    const server = setupServer();
+    server.listen({ onUnhandledRequest: "error" });
+    server.use(...handlers);
+    const client = new PulsarClient({ serviceUrl: URL_OF_THE_APP });
+    await client.send("orders", "apples");
+    await client.close();
+    server.resetHandlers();
+    server.close();
+    return new WeakRef(t.cluster);
+  };
+  const cluster = await use();
+  setFlagsFromString("--expose-gc");
+  const collect = runInNewContext("gc");
+  await expect
+    .poll(async () => {
+      // A reference that was read in this task would keep its target.
+      await setImmediate();
+      collect();
+      return cluster.deref() === undefined;
+    })
+    .toBe(true);
 });
 
 it("closing the cluster closes the application's connection", async () => {
