@@ -20,8 +20,11 @@ export function pageStubs(names) {
       setup.onEnd(() => ({
         errors: [...unused].map((name) => ({ text: `Update pageStubs: nothing imports ${name}` })),
       }));
+      // esbuild copies the own properties of a CommonJS module, and keeps only its prototype.
       setup.onLoad({ filter: /.*/, namespace: "stub" }, ({ path }) => ({
-        contents: `module.exports = new Proxy({}, { get() { throw new Error(${JSON.stringify(`${path} is not available in browsers`)}); } });`,
+        contents: `module.exports = Object.create(new Proxy({}, { get(_, name) {
+          if (name !== "__esModule") throw new Error(${JSON.stringify(`${path} is not available in browsers`)});
+        } }));`,
       }));
     },
   };

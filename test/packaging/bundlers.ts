@@ -35,7 +35,9 @@ globalThis.produceAndConsume = async (serviceUrl, topic) => {
 const PAGE_WITH_CLUSTER = `import { pulsarHandlers, startTestCluster } from "@pulsewire/server/msw";
 import { getResponse, HttpHandler } from "msw";
 globalThis.produceAndConsume = async (_, topic) => {
-  const t = await startTestCluster();
+  const refusal = await startTestCluster({ dataDir: "data" }).catch(String);
+  if (!/is not available in browsers/.test(refusal)) throw new Error(refusal);
+  const t = await startTestCluster({ network: undefined });
   const consumer = await t.client.subscribe({ topic, subscription: "s" });
   await t.client.send(topic, "bundled");
   const handlers = pulsarHandlers(t, { adminUrl: "https://pulsar.invalid" }).filter((one) => one instanceof HttpHandler);
