@@ -26,12 +26,11 @@ import { checkTls } from "../options/check-tls.ts";
  */
 export interface PulsarClientOptions {
   /**
-   * The URL of the cluster, with one or more hosts, such as `pulsar://a:6650,b:6650`.
+   * The URL of the cluster, with one or more hosts, such as `pulsar://a:6650,b:6650`. Required without a
+   * `serviceUrlProvider`.
    *
-   * - `pulsar://` and `pulsar+ssl://` use TCP. The default ports are 6650 and 6651.
-   * - `ws://` and `wss://` use WebSockets, which also work in browsers.
-   * - `http://` and `https://` look up topics over HTTP.
-   *
+   * `pulsar://` and `pulsar+ssl://` use TCP, with the default ports 6650 and 6651. `ws://` and `wss://` use WebSockets,
+   * which also work in browsers. `http://` and `https://` look up topics over HTTP.
    * Without a port, these four schemes try 80 or 443 first, and then 8080 or 8443.
    */
   serviceUrl?: string;

@@ -20,6 +20,7 @@ describe("an unknown option", () => {
     ["batchReceive", (c) => c.batchReceive({ maxMessages: 5 } as never), "batchReceive has no option"],
     ["batchReceive, with a number", (c) => c.batchReceive(5 as never), "the policy of batchReceive must be"],
     ["acknowledge", async (c) => c.acknowledge(await c.receive(), { transactions: 1 } as never), "transaction?"],
+    ["run", (c) => c.run(() => undefined, { retryEnable: true } as never), '"retryEnable"; pass it to subscribe'],
     ["seek", (c) => c.seek(MessageId.earliest, { inclusiv: true } as never), "did you mean inclusive?"],
     ["unsubscribe", (c) => c.unsubscribe({ forced: true } as never), "did you mean force?"],
     [
@@ -45,6 +46,7 @@ describe("an unknown option", () => {
     [{ type: "Key_Shared", keySharedPolicy: { mode: "AutoSplit", allowOutOfOrder: true } }, "keySharedPolicy has no"],
     [{ interceptors: [{ beforeConsumed: () => undefined }] }, "did you mean beforeConsume?"],
     [{ cryptoKeyReader: { getPrivatKey: () => undefined } }, "did you mean getPrivateKey?"],
+    [{ concurrency: 2 }, '"concurrency"; pass it to run'],
     [{ subscriptionType: "Shared" }, "did you mean type?"],
     [{ listener: () => undefined }, "did you mean messageListener?"],
     [{ subscriptionInitialPosition: "Earliest" }, "did you mean initialPosition?"],

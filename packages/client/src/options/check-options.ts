@@ -92,15 +92,28 @@ export function textRecord(name: string, value: unknown): Readonly<Record<string
   return record as Readonly<Record<string, string>>;
 }
 
+/** A call whose options are easily given to another one. */
+interface RelatedCall {
+  readonly call: string;
+  readonly names: Readonly<Record<string, true>>;
+}
+
 /**
  * Throws for an unknown option and suggests a similar one, because a misspelled option would otherwise be ignored. The
  * keys of `names` are the names of all options. `what` is the owner of the options in the error message, such as "a
  * producer".
  */
-export function knownOptions(what: string, options: object, names: Readonly<Record<string, true>>): void {
+export function knownOptions(
+  what: string,
+  options: object,
+  names: Readonly<Record<string, true>>,
+  related?: RelatedCall,
+): void {
   for (const name of Object.keys(options)) {
     if (Object.hasOwn(names, name)) continue;
-    throw new InvalidConfigurationError(`${what} has no option ${JSON.stringify(name)}${suggestion(name, names)}`);
+    const advice =
+      related && Object.hasOwn(related.names, name) ? `; pass it to ${related.call}` : suggestion(name, names);
+    throw new InvalidConfigurationError(`${what} has no option ${JSON.stringify(name)}${advice}`);
   }
 }
 
@@ -108,13 +121,18 @@ export function knownOptions(what: string, options: object, names: Readonly<Reco
  * Same as `knownOptions`, for options that can be omitted. Also throws if `options` is not an object. `what` is the
  * name of the call or option in the error message.
  */
-export function checkOptions(what: string, options: unknown, names: Readonly<Record<string, true>>): void {
+export function checkOptions(
+  what: string,
+  options: unknown,
+  names: Readonly<Record<string, true>>,
+  related?: RelatedCall,
+): void {
   if (options === undefined) return;
   if (typeof options !== "object" || options === null || Array.isArray(options)) {
     const known = Object.keys(names).join(", ");
     throw new InvalidConfigurationError(`${what} accepts an object with ${known}, not ${describe(options)}`);
   }
-  knownOptions(what, options, names);
+  knownOptions(what, options, names, related);
 }
 
 /**

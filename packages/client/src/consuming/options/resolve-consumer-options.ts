@@ -30,55 +30,11 @@ import { CONSUMER_HOOKS } from "./consumer-interceptor.ts";
 import type { ConsumerEventListener, ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
 import { checkKeyShared } from "./key-shared-policy.ts";
 import { resolveLetters } from "./letter-options.ts";
-import { PAYLOAD_OPTIONS, resolveConsumerPayload } from "./payload-options.ts";
+import { CONSUMER_OPTIONS, RUN_OPTIONS } from "./option-names.ts";
+import { resolveConsumerPayload } from "./payload-options.ts";
 import { optionalBackoff, type RedeliveryDelays } from "./redelivery-backoff.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 import { resolvePattern } from "./topics-pattern.ts";
-
-const CONSUMER_OPTIONS: Readonly<Record<keyof ConsumerOptions, true>> = {
-  topic: true,
-  topics: true,
-  topicsPattern: true,
-  subscriptionTopicsMode: true,
-  patternAutoDiscoveryPeriodMs: true,
-  subscription: true,
-  type: true,
-  initialPosition: true,
-  consumerName: true,
-  receiverQueueSize: true,
-  autoScaledReceiverQueueSizeEnabled: true,
-  maxTotalReceiverQueueSizeAcrossPartitions: true,
-  acknowledgmentGroupTimeMs: true,
-  ackReceiptEnabled: true,
-  batchIndexAckEnabled: true,
-  ackTimeoutMs: true,
-  ackTimeoutRedeliveryBackoff: true,
-  negativeAckRedeliveryDelayMs: true,
-  negativeAckRedeliveryBackoff: true,
-  deadLetterPolicy: true,
-  retryEnable: true,
-  keySharedPolicy: true,
-  priorityLevel: true,
-  properties: true,
-  subscriptionProperties: true,
-  readCompacted: true,
-  replicateSubscriptionState: true,
-  startPaused: true,
-  batchReceivePolicy: true,
-  messageListener: true,
-  messageListenerConcurrency: true,
-  circuitBreaker: true,
-  schema: true,
-  onActiveConsumerChange: true,
-  consumerEventListener: true,
-  interceptors: true,
-  maxAcknowledgmentGroupSize: true,
-  subscriptionMode: true,
-  onReachedEndOfTopic: true,
-  onGap: true,
-  autoUpdatePartitionsIntervalMs: true,
-  ...PAYLOAD_OPTIONS,
-};
 
 const TYPES = ["Exclusive", "Shared", "Failover", "Key_Shared"] as const;
 
@@ -87,7 +43,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T, TopicToRea
   // Drop the type of the values, which only matters to the application.
   const o = options as unknown as ConsumerOptions<unknown>;
   checkObject(o, "subscribe needs options such as { topic, subscription }");
-  knownOptions("a consumer", o, CONSUMER_OPTIONS);
+  knownOptions("a consumer", o, CONSUMER_OPTIONS, { call: "run", names: RUN_OPTIONS });
   const subscription = text("subscription", o.subscription);
   const topics = resolveTopics(o);
   const definitions = (o.topics ?? [o.topic as unknown]).filter(isDefinition);

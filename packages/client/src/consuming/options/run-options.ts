@@ -16,6 +16,7 @@ import {
   type ResolvedCircuitBreaker,
   resolveCircuitBreaker,
 } from "./circuit-breaker-options.ts";
+import { CONSUMER_OPTIONS, RUN_OPTIONS } from "./option-names.ts";
 import type { ReconsumeOptions } from "./reconsume-options.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 
@@ -165,16 +166,6 @@ export interface ResolvedRunOptions {
   readonly batches: BatchLimits | undefined;
 }
 
-const OPTIONS: Readonly<Record<keyof (RunOptions & TransactionalOptions), true>> = {
-  concurrency: true,
-  orderedByKey: true,
-  circuitBreaker: true,
-  onError: true,
-  handlerTimeoutMs: true,
-  signal: true,
-  transaction: true,
-};
-
 const BATCH_OPTIONS: Readonly<Record<keyof BatchLimits, true>> = { maxMessages: true, maxBytes: true, maxWaitMs: true };
 
 /** Returns the options with defaults. Throws `InvalidConfigurationError` for an invalid argument. */
@@ -189,7 +180,8 @@ export function resolveRunOptions(
       `${call} needs a function that processes ${call === "run" ? "a message" : "messages"}, not ${describe(handler)}`,
     );
   }
-  checkOptions(call, options, call === "run" ? OPTIONS : { ...OPTIONS, ...BATCH_OPTIONS });
+  const names = call === "run" ? RUN_OPTIONS : { ...RUN_OPTIONS, ...BATCH_OPTIONS };
+  checkOptions(call, options, names, { call: "subscribe", names: CONSUMER_OPTIONS });
   const { signal } = options;
   const error = signalError(signal);
   if (error !== undefined) throw error;
