@@ -19,6 +19,7 @@ export function playgroundServer(): Plugin {
       let files: Promise<Map<string, string>> | undefined;
       middlewares.use((request, response, next) => {
         const [path = ""] = (request.url ?? "").split("?");
+        if (`${path}/` === base) return response.writeHead(302, { location: base }).end();
         if (!path.startsWith(base)) return next();
         if (files === undefined || path === base) files = loadBuild().then((build) => build.buildPlayground());
         files.then((built) => servePlayground(built, base)(request, response, next), next);

@@ -22,6 +22,14 @@ const rawFiles = {
   },
 };
 
+/** Lets the console's Storage tab ask the page which bookies are dead. */
+const downBookies = {
+  name: "down-bookies",
+  setup(setup) {
+    setup.onResolve({ filter: /\/down-bookies\.ts$/ }, () => ({ path: join(folder, "src/frame/down-bookies.ts") }));
+  },
+};
+
 const OPTIONS = {
   absWorkingDir: folder,
   bundle: true,
@@ -54,7 +62,7 @@ export async function buildPlayground() {
       jsx: "automatic",
       loader: { ".svg": "copy" },
       metafile: true,
-      plugins: [rawFiles, pageStubs(server.build.pageStubs)],
+      plugins: [rawFiles, downBookies, pageStubs(server.build.pageStubs)],
     }),
     build({ ...OPTIONS, entryPoints: ["src/frame/service-worker.ts"], outdir: "console" }),
   ]);

@@ -9,38 +9,9 @@ import {
   type TopicDefinition,
 } from "@pulsewire/client";
 
-export interface Order {
-  id: number;
-  customer: string;
-  item: string;
-  card: string;
-}
-
-export const schema: Schema<Order> = jsonSchema({
-  definition: {
-    type: "record",
-    name: "Order",
-    fields: [
-      { name: "id", type: "int" },
-      { name: "customer", type: "string" },
-      { name: "item", type: "string" },
-      { name: "card", type: "string" },
-    ],
-  },
-});
-
-// A definition joins a topic, its schema and its key.
-export const orders: TopicDefinition<Order> = defineTopic(
-  "orders",
-  {
-    schema,
-    key: (order) => order.customer,
-    producerName: "shop",
-  },
-);
-
-// Resolves once the order is stored. With deduplication,
-// the broker drops a sequence id that it already has.
+// Resolves once the order is stored. This cluster has
+// brokerDeduplicationEnabled, so it drops a sequence id
+// that it already has.
 export function placeOrder(
   client: PulsarClient,
   order: Order,
@@ -80,6 +51,37 @@ export function billOrders(
       }
       charge(order);
     },
+    // Retries in place, and not through the retry topic.
     { onError: () => "negativeAcknowledge" },
   );
 }
+
+export interface Order {
+  id: number;
+  customer: string;
+  item: string;
+  card: string;
+}
+
+export const schema: Schema<Order> = jsonSchema({
+  definition: {
+    type: "record",
+    name: "Order",
+    fields: [
+      { name: "id", type: "int" },
+      { name: "customer", type: "string" },
+      { name: "item", type: "string" },
+      { name: "card", type: "string" },
+    ],
+  },
+});
+
+// A definition joins a topic, its schema and its key.
+export const orders: TopicDefinition<Order> = defineTopic(
+  "orders",
+  {
+    schema,
+    key: (order) => order.customer,
+    producerName: "shop",
+  },
+);

@@ -87,6 +87,8 @@ it("shows the code that runs, and links each experiment to a guide", async () =>
     .locator("fieldset section")
     .evaluateAll((all) => all.map((one) => one.querySelector("a")?.href));
   expect(links).toHaveLength(7);
+  // Leaving the page would end its cluster.
+  expect(await page.locator("fieldset a[target=_blank]").count()).toBe(7);
   const manual = new URL("../", site().url).href;
   const pages = links.map((link) => `docs/${link?.replace(manual, "").replace(/#.*/, "")}.md`);
   expect(pages.filter((file) => !existsSync(join(root, file)))).toEqual([]);
@@ -120,6 +122,8 @@ it("gives the orders to the workers as each subscription type does, and makes de
   await sees(/rejected worker-\d+ with ConsumerBusy/);
   await flows();
   expect(await crew()).toEqual(["Exclusive"]);
+  await page.getByLabel("Shared", { exact: true }).check();
+  await eventually(crew).toEqual(["Shared", "Shared"]);
   expect(await counts()).toMatchObject({ dead: 4, repeated: 0, lost: 0 });
 });
 
@@ -168,6 +172,7 @@ it("loses nothing when bookies die", async () => {
   await eventually(() => page.locator("#bookies .in-use").count()).toBe(3);
   for (let i = 0; i < 5; i++) await click("Kill a bookie");
   await sees("All bookies are dead");
+  await frame.getByRole("img", { name: "on a bookie that does not run" }).first().waitFor();
   await click("Fail an order");
   await click("Restart bookies");
   await sees(/has sent order \d+ with an expired card/);

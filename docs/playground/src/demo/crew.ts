@@ -25,6 +25,8 @@ export class Crew {
   problem: string | undefined;
   #type: SubscriptionType = "Key_Shared";
   #size = 1;
+  /** The number of workers that the broker allows. An Exclusive subscription lowers it until the next wish. */
+  #allowed = WORKERS_MAX;
   #opened = 0;
   #isAdjusting = false;
   readonly #client: PulsarClient;
@@ -39,15 +41,16 @@ export class Crew {
     return this.#type;
   }
 
-  /** The wanted number of workers. */
+  /** The number of workers that are wanted and allowed. */
   get size(): number {
-    return this.#size;
+    return Math.min(this.#size, this.#allowed);
   }
 
   /** Changes the wish. Resolves when the workers match it, or at once if an earlier call is still at work. */
   async want({ type = this.#type, size = this.#size }: { type?: SubscriptionType; size?: number }): Promise<void> {
     this.#type = type;
     this.#size = Math.max(0, Math.min(size, WORKERS_MAX));
+    this.#allowed = WORKERS_MAX;
     this.problem = undefined;
     if (this.#isAdjusting) return;
     this.#isAdjusting = true;
@@ -67,7 +70,7 @@ export class Crew {
       this.workers = this.workers.slice(1);
       return oldest.consumer.close({ drain: true });
     }
-    return this.workers.length < this.#size ? this.#open(this.#type) : undefined;
+    return this.workers.length < this.size ? this.#open(this.#type) : undefined;
   }
 
   async #open(type: SubscriptionType): Promise<void> {
@@ -81,7 +84,7 @@ export class Crew {
       const isTaken = (error as { code?: string }).code === "ConsumerBusy" && this.workers.length > 0;
       if (!isTaken || type !== "Exclusive") throw error;
       if (this.#type !== type) return;
-      this.#size = Math.min(this.#size, this.workers.length);
+      this.#allowed = this.workers.length;
       this.problem = `The broker has rejected ${name} with ConsumerBusy, because an Exclusive subscription has only one consumer.`;
     }
   }

@@ -25,6 +25,8 @@ export async function startDemo(): Promise<Demo> {
     settings: {
       // Another broker takes over after 2 seconds instead of 30.
       metadataStoreSessionTimeoutMillis: 2000,
+      // Auto-recovery would remove a dead bookie from the console's grid before the visitor has seen it.
+      lostBookieRecoveryDelay: 15,
       brokerDeduplicationEnabled: true,
       // The cluster keeps the orders of the last minutes for the console, and frees the memory of older ones.
       defaultRetentionTimeInMinutes: 3,
@@ -36,7 +38,11 @@ export async function startDemo(): Promise<Demo> {
   });
   const { faults } = t.cluster;
   const client = t.createClient({ maxBackoffIntervalMs: 1000 });
-  const link = linkTo(t);
+  const brokers = new NodeGroup(
+    t.cluster.brokers.map(({ urls }, i) => ({ id: urls.brokerId, faults: faults.broker(i) })),
+  );
+  const bookies = new NodeGroup(t.cluster.bookies.map(({ id }) => ({ id, faults: faults.bookie(id) })));
+  const link = linkTo(t, () => [...bookies.dead].map(({ id }) => id));
   const tally = new Tally();
   const till = new Till(client, tally);
   const crew = new Crew(client, tally);
@@ -44,9 +50,5 @@ export async function startDemo(): Promise<Demo> {
   await crew.want({});
   void till.run();
   void inspector.run();
-  const brokers = new NodeGroup(
-    t.cluster.brokers.map(({ urls }, i) => ({ id: urls.brokerId, faults: faults.broker(i) })),
-  );
-  const bookies = new NodeGroup(t.cluster.bookies.map(({ id }) => ({ id, faults: faults.bookie(id) })));
   return { link, tally, till, crew, inspector, brokers, bookies };
 }

@@ -16,6 +16,9 @@ test("names the subscription that keeps old ledgers", () => {
   expect(pinnedText({ ledgers, cursors: { a: cursor("5:3") } })).toBe(
     "All subscriptions have acknowledged everything.",
   );
+  expect(pinnedText({ ledgers, cursors: { "pulsar.dedup": cursor("3:2") } })).toBe(
+    "Deduplication needs all of them until its next snapshot.",
+  );
   expect(pinnedText({ ledgers, cursors: {} })).toBe("No subscription needs these messages.");
 });
 

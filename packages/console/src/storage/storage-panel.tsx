@@ -1,12 +1,12 @@
 import { comparePositions, parsePosition } from "@pulsewire/workbench/topics/positions";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
-import { useControl } from "../cluster/access/control.ts";
 import { type Fragment, type StoredLedger, type TopicStorage, useStorage } from "../cluster/topics/ledgers.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
 import { bytes, count, countOf } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { useViewState } from "../views/view-state.tsx";
+import { useDownBookies } from "./down-bookies.ts";
 import { EntryGrid } from "./entry-grid.tsx";
 
 /** Number of ledgers that are drawn. The oldest ones are summed up. */
@@ -23,7 +23,7 @@ export function StoragePanel({ topic }: { topic: TopicRef }): ReactNode {
 }
 
 function Storage({ storage, choice }: { storage: TopicStorage; choice: ReactNode }): ReactNode {
-  const down = useDownBookies(storage.bookies);
+  const down = useDownBookies();
   const [chosen, choose] = useViewState("ledger");
   const placed = storage.ledgers.filter(isPlaced);
   const drawn =
@@ -62,7 +62,9 @@ export function pinnedText({ ledgers, cursors }: Pick<TopicStorage, "ledgers" | 
   const { ledgerId, entryId } = slowest.position;
   const pinned = ledgers.filter((l) => l.ledgerId > ledgerId || (l.ledgerId === ledgerId && entryId + 1 < l.entries));
   if (pinned.length === 0) return "All subscriptions have acknowledged everything.";
-  return `The subscription ${slowest.name} still needs ${pinned.length === ledgers.length ? "all of them" : `the last ${count(pinned.length)}`}.`;
+  const needed = pinned.length === ledgers.length ? "all of them" : `the last ${count(pinned.length)}`;
+  if (slowest.name === "pulsar.dedup") return `Deduplication needs ${needed} until its next snapshot.`;
+  return `The subscription ${slowest.name} still needs ${needed}.`;
 }
 
 interface LedgersProps {
@@ -134,14 +136,7 @@ function FragmentRow({ fragment: { firstEntryId, bookies: copies }, bookies, dow
   );
 }
 
-/** Returns the bookies that do not run. Only Pulsewire's server says this. */
-function useDownBookies(bookies: readonly string[]): ReadonlySet<string> {
-  const { data } = useControl(2000);
-  return new Set(bookies.filter((id) => data?.stoppedBookies.includes(id)));
-}
-
 function Legend({ storage: { bookies, ledgers }, down }: Pick<LedgersProps, "storage" | "down">): ReactNode {
-  const copies = ledgers.at(-1)?.quorums?.write;
   if (ledgers.every(({ fragments }) => fragments.length === 0)) {
     return <p className="legend">This cluster does not say which bookies store the ledgers.</p>;
   }
@@ -152,7 +147,7 @@ function Legend({ storage: { bookies, ledgers }, down }: Pick<LedgersProps, "sto
       </span>
       <span>
         <i className="on" />
-        has {copies === undefined ? "copies" : `some of the ${copies} copies of each entry`}
+        stores entries of this fragment
       </span>
       {down.size > 0 && (
         <span>
