@@ -11,6 +11,8 @@ export const search: DefaultTheme.LocalSearchOptions = {
     searchOptions: {
       // In a pasted error message, the code is a long word among many common ones.
       boostTerm: (word) => (word.length >= 12 ? 5 : 1),
+      // A common word is explained by a concept page or a guide, and only used by the references.
+      boostDocument: (id) => (/\/concepts\/(messaging|cluster)/.test(id) ? 3 : id.includes("/guides/") ? 1.3 : 1),
       // Only the last word can be incomplete. As prefixes, "a" and "to" would match most of the manual.
       prefix: (_word, index, words) => index === words.length - 1,
     },

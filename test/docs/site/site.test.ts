@@ -98,6 +98,9 @@ it("search lists the explanation of an error or a problem first", async () => {
     IncompatibleSchema: "/reference/errors#incompatibleschema",
     MessageTooBig: "/reference/errors#messagetoobig",
     ECONNREFUSED: "/guides/troubleshooting#connecting",
+    nack: "/concepts/messaging#from-the-queue-to-the-acknowledgement",
+    ordering: "/concepts/messaging#ordering-and-retries",
+    playground: "/start#look-at-the-playground",
     poison: "/guides/services#dead-letters",
     "schema evolution": "/guides/schemas#change-a-schema",
   };
