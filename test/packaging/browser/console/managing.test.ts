@@ -390,7 +390,7 @@ describe.runIf(SERVER === "ours")("the forms follow the cluster's settings", () 
       await view.shows("not delivered, because it is not due yet");
       await view.shows(/delayed until \d{4}/);
       await view.open(`topic/messages?topic=t&message=${first.messageId}`);
-      await view.shows("its batch of 3 messages is delivered, and at least one of them is not acknowledged");
+      await view.shows("at least one of the 3 messages of its batch is not acknowledged");
       await twins.click("+1 day");
       await view.shows("drops up to 2 entries that consumers have not acknowledged");
       await twins.click("Move the time");
