@@ -108,7 +108,7 @@ export const CASES: Cases = {
     await trip(scene, pulsar.localTimeSchema(), "03:04:05");
     await trip(scene, pulsar.localDateTimeSchema(), "2026-01-02T03:04:05");
   },
-  async "JSON, with zod or a definition"(scene) {
+  async "JSON, with zod or an Avro schema"(scene) {
     await registeredTrip(scene, jsonSchema(z.object({ id: z.string(), notes: z.array(z.string().nullable()) })), ORDER);
     await registeredTrip(scene, jsonSchema({ definition: RECORD }), ORDER);
   },
