@@ -1,9 +1,6 @@
 // The options of `subscribe` and of `run`. Each call also knows those of the other, to say where a misplaced one belongs.
-import type { ConsumerOptions } from "./consumer-options.ts";
-import { PAYLOAD_OPTIONS } from "./payload-options.ts";
-import type { RunOptions, TransactionalOptions } from "./run-options.ts";
 
-export const CONSUMER_OPTIONS: Readonly<Record<keyof ConsumerOptions, true>> = {
+export const SUBSCRIBE_OPTIONS = {
   topic: true,
   topics: true,
   topicsPattern: true,
@@ -45,10 +42,9 @@ export const CONSUMER_OPTIONS: Readonly<Record<keyof ConsumerOptions, true>> = {
   onReachedEndOfTopic: true,
   onGap: true,
   autoUpdatePartitionsIntervalMs: true,
-  ...PAYLOAD_OPTIONS,
-};
+} as const;
 
-export const RUN_OPTIONS: Readonly<Record<keyof (RunOptions & TransactionalOptions), true>> = {
+export const RUN_OPTIONS = {
   concurrency: true,
   orderedByKey: true,
   circuitBreaker: true,
@@ -56,4 +52,4 @@ export const RUN_OPTIONS: Readonly<Record<keyof (RunOptions & TransactionalOptio
   handlerTimeoutMs: true,
   signal: true,
   transaction: true,
-};
+} as const;

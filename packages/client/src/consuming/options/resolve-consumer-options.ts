@@ -30,11 +30,13 @@ import { CONSUMER_HOOKS } from "./consumer-interceptor.ts";
 import type { ConsumerEventListener, ConsumerOptions, ResolvedConsumerOptions } from "./consumer-options.ts";
 import { checkKeyShared } from "./key-shared-policy.ts";
 import { resolveLetters } from "./letter-options.ts";
-import { CONSUMER_OPTIONS, RUN_OPTIONS } from "./option-names.ts";
-import { resolveConsumerPayload } from "./payload-options.ts";
+import { RUN_OPTIONS, SUBSCRIBE_OPTIONS } from "./option-names.ts";
+import { PAYLOAD_OPTIONS, resolveConsumerPayload } from "./payload-options.ts";
 import { optionalBackoff, type RedeliveryDelays } from "./redelivery-backoff.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 import { resolvePattern } from "./topics-pattern.ts";
+
+const CONSUMER_OPTIONS: Readonly<Record<keyof ConsumerOptions, true>> = { ...SUBSCRIBE_OPTIONS, ...PAYLOAD_OPTIONS };
 
 const TYPES = ["Exclusive", "Shared", "Failover", "Key_Shared"] as const;
 

@@ -16,7 +16,7 @@ import {
   type ResolvedCircuitBreaker,
   resolveCircuitBreaker,
 } from "./circuit-breaker-options.ts";
-import { CONSUMER_OPTIONS, RUN_OPTIONS } from "./option-names.ts";
+import { RUN_OPTIONS, SUBSCRIBE_OPTIONS } from "./option-names.ts";
 import type { ReconsumeOptions } from "./reconsume-options.ts";
 import type { SubscriptionType } from "./subscription-type.ts";
 
@@ -166,6 +166,8 @@ export interface ResolvedRunOptions {
   readonly batches: BatchLimits | undefined;
 }
 
+const OPTIONS: Readonly<Record<keyof (RunOptions & TransactionalOptions), true>> = RUN_OPTIONS;
+
 const BATCH_OPTIONS: Readonly<Record<keyof BatchLimits, true>> = { maxMessages: true, maxBytes: true, maxWaitMs: true };
 
 /** Returns the options with defaults. Throws `InvalidConfigurationError` for an invalid argument. */
@@ -180,8 +182,8 @@ export function resolveRunOptions(
       `${call} needs a function that processes ${call === "run" ? "a message" : "messages"}, not ${describe(handler)}`,
     );
   }
-  const names = call === "run" ? RUN_OPTIONS : { ...RUN_OPTIONS, ...BATCH_OPTIONS };
-  checkOptions(call, options, names, { call: "subscribe", names: CONSUMER_OPTIONS });
+  const names = call === "run" ? OPTIONS : { ...OPTIONS, ...BATCH_OPTIONS };
+  checkOptions(call, options, names, { call: "subscribe", names: SUBSCRIBE_OPTIONS });
   const { signal } = options;
   const error = signalError(signal);
   if (error !== undefined) throw error;
