@@ -22,8 +22,11 @@ test("a bookie that has lost all data gets its entries back", async () => {
     return (damage as Record<string, { ledgersInLimbo: number }>)["127.0.0.1:3181"]?.ledgersInLimbo ?? -1;
   };
   for (let i = 0; i < 50; i++) await send();
+  // Auto-recovery could otherwise end the limbo before the test has seen it.
+  await cluster.recovery.setEnabled(false);
   await cluster.faults.bookie(0).restart({ wipe: true });
   expect(await inDoubt()).toBeGreaterThan(0);
+  await cluster.recovery.setEnabled(true);
   while ((await inDoubt()) > 0) await send();
   for (let i = 0; i < 50; i++) await send();
   expect(ledgers.size).toBeGreaterThan(1);
