@@ -77,6 +77,15 @@ const CHANGES: readonly FixtureChange[] = [
     file: "test/scenario/moved-subscriptions.long.test.ts",
     ...change,
   })),
+  // On a busy machine, auto-recovery ends the limbo before this test has seen it.
+  ...[
+    { releases: ["0.1.0", "0.1.0+380a327", "0.1.0+05adf8c"], file: "test/scenario/wiped-bookie.test.ts" },
+    { releases: ["0.1.0+ef05bc8"], file: "test/scenario/wiped-bookie.long.test.ts" },
+    { releases: ["0.2.0", "0.3.0"], file: "test/scenario/storage/wiped-bookie.long.test.ts" },
+  ].flatMap((where) => [
+    { ...where, from: "await cluster.faults.bookie(0).restart(", to: "await cluster.recovery.setEnabled(false); $&" },
+    { ...where, from: "while ((await inDoubt()) > 0)", to: "await cluster.recovery.setEnabled(true); $&" },
+  ]),
   // The pitfalls come from a spy on a private class.
   ...[
     { releases: ["0.1.0+ef05bc8"], file: "test/scenario/documented-tests.long.test.ts" },
