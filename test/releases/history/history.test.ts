@@ -15,6 +15,12 @@ import { examplesOf, ReleasedTree } from "./released-tree.ts";
 const SAMPLE = ["producing/sending", "rxjs/messages", "table-view/table-view"];
 /** The sample also has all guides of the first release. */
 const SAMPLE_OF_FIRST = [...SAMPLE, "scenario/documentation"];
+/**
+ * PostgreSQL refuses to run as root, the only user in the namespace of `tree.run`. Another user cannot use Debian's TLS
+ * key and socket folder, so the namespace has empty folders in their place.
+ */
+const AS_NOBODY = `mount -t tmpfs none /etc/ssl/private && mount -t tmpfs none /var/run/postgresql &&
+  exec unshare --map-user=65534 --map-group=65534 "$@"`;
 
 beforeAll(pack);
 
@@ -50,7 +56,8 @@ describe.each(RELEASES)("release %s", (release) => {
     } else {
       await installWithTarballs(folder);
       await outputOf("npm", ["run", "--if-present", "pretest"], folder, {}, signal);
-      await tree.run(path, ["npm", "test", "--ignore-scripts"], {}, signal);
+      const user = path === "examples/postgres" ? ["sh", "-c", AS_NOBODY, "sh"] : [];
+      await tree.run(path, [...user, "npm", "test", "--ignore-scripts"], {}, signal);
     }
   });
 });
