@@ -6,6 +6,7 @@ import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { type Cluster, StorageError, startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { restoreBackup } from "../../../packages/server/src/cluster/data-folder/backup/restore-backup.ts";
+import { repairFolder } from "../../../packages/server/src/cluster/data-folder/check-and-repair.ts";
 import { EndMark } from "../../../packages/server/src/cluster/data-folder/end-mark.ts";
 import { isFull } from "./full-size.ts";
 
@@ -117,6 +118,7 @@ const DAMAGES: Record<string, (path: string, dataDir: string, pattern: string) =
 
 /** With `TEST_FULL_SIZE=1` all files and kinds of damage, otherwise this selection. */
 const SOME = new Set([
+  "FORMAT lost",
   "metadata/*.log cut to half",
   "metadata restored from an older copy",
   "metadata/MANIFEST-* lost",
@@ -151,9 +153,15 @@ describe("no damage to a data directory loses a message without an error", () =>
     const starting = startCluster({ dataDir, bookies, settings, onError: (error) => told.push(String(error)) });
     const cluster = await starting.catch((error: unknown) => error);
     if (cluster instanceof StorageError) {
-      expect(cluster.message).toMatch(/restore .*backup/i);
-      // With the original folder, all messages are available again.
-      replace(path, find(today, pattern));
+      if (pattern === "FORMAT" && /cut|lost/.test(damage)) {
+        // This file needs no backup, because a repair writes it again.
+        expect(cluster.message).toContain("pulsewire check");
+        await repairFolder({ path: dataDir, clock: createNodeRuntime().clock, acceptLoss: false });
+      } else {
+        expect(cluster.message).toMatch(/restore .*backup/i);
+        // With the original folder, all messages are available again.
+        replace(path, find(today, pattern));
+      }
       if (pattern.startsWith("metadata/")) replace(join(dataDir, "metadata"), join(today, "metadata"));
       await using mended = await startCluster({ dataDir });
       expect(await received(mended)).toEqual(ALL);
