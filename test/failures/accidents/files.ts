@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 /** Returns the relative paths of all files below a folder. */
@@ -25,4 +25,12 @@ export function copyFile(name: string, from: string, to: string): boolean {
     if (error.code === "ENOENT") return false;
     throw error;
   }
+}
+
+/** Returns the files of `original` that `copy` lacks, or has with other bytes. */
+export function changedFiles(original: string, copy: string): string[] {
+  return filesBelow(original).filter(
+    (name) =>
+      !existsSync(join(copy, name)) || !readFileSync(join(original, name)).equals(readFileSync(join(copy, name))),
+  );
 }

@@ -11,7 +11,7 @@ import { LATEST_BYTES_MAX } from "../../../packages/server/src/bookkeeper/bookie
 import { checkFolder, repairFolder } from "../../../packages/server/src/cluster/data-folder/check-and-repair.ts";
 import type { CheckReport } from "../../../packages/server/src/cluster/data-folder/damage/check-report.ts";
 import { befall, KINDS } from "./accidents.ts";
-import { copyFile, filesBelow, fingerprint } from "./files.ts";
+import { changedFiles, copyFile, filesBelow, fingerprint } from "./files.ts";
 import { type Confirmed, clock, copyAsCrashed, History, serve, shapeOf, TOPICS } from "./history.ts";
 
 /**
@@ -38,6 +38,7 @@ export async function playAccident(seed: number, folder: string, story: string[]
     hit = Array.from({ length: random.integer(4) === 0 ? 2 : 1 }, () => befall(kind, path, source, random));
     story.push(`${kind} ${hit.join(" and ")}`);
   }
+  const damaged = kind === "copied while running" ? [] : changedFiles(intact, path);
   const before = fingerprint(path);
   let report = await checkFolder({ path, clock });
   assert.equal(fingerprint(path), before, "the check has changed a file");
@@ -77,7 +78,8 @@ export async function playAccident(seed: number, folder: string, story: string[]
     !(name.endsWith(".log") && /changed|zeroed/.test(kind));
   if (way === "started, put back" && hit.every(canReturn) && report.status === "lost") {
     story.push("put back");
-    for (const name of hit) cpSync(join(intact, name), join(path, name), { recursive: true });
+    // A start appends to the last entry log if that is intact, so its earlier copy would remove entries.
+    for (const name of damaged) cpSync(join(intact, name), join(path, name));
     await compare(path, shape, past, { ...report, topics: [] });
     return "put back";
   }
