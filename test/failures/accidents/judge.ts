@@ -78,7 +78,7 @@ export async function playAccident(seed: number, folder: string, story: string[]
     !(name.endsWith(".log") && /changed|zeroed/.test(kind));
   if (way === "started, put back" && hit.every(canReturn) && report.status === "lost") {
     story.push("put back");
-    // A start appends to the last entry log if that is intact, so its earlier copy would remove entries.
+    // Only the damaged files go back. A start appends to an intact entry log, and an earlier copy would lack those entries.
     for (const name of damaged) cpSync(join(intact, name), join(path, name));
     await compare(path, shape, past, { ...report, topics: [] });
     return "put back";
