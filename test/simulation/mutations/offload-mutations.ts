@@ -27,7 +27,7 @@ export const OFFLOAD_MUTATIONS: readonly Mutation[] = [
       {
         file: TIERED_LEDGERS,
         from: "      if (!isPastLag(slot, settings(), clock.now())) continue;\n",
-        to: "      if (deletionLagMs < 0) continue;\n",
+        to: "      if (settings().deletionLagMs < 0) continue;\n",
       },
     ],
   },

@@ -94,7 +94,9 @@ async function judge(mutation: Mutation): Promise<Verdict> {
   const lines = output.split("\n").filter((line) => line.startsWith("  ") && !line.startsWith("  replay"));
   const names = lines.map((line) => /^ {2}(\w+): /.exec(line)?.[1]).filter((name) => name !== undefined);
   const by = names.length > 0 ? [...new Set(names)].join(", ") : (lines[0]?.trim() ?? "");
-  const verdict = { mutation, caught: code === 1 && seed !== "", seed, by };
+  // An edit that uses a name which no longer exists fails every seed, whatever the checkers can find.
+  const isOutdated = output.includes("ReferenceError");
+  const verdict = { mutation, caught: code === 1 && seed !== "" && !isOutdated, seed, by };
   console.log(`${verdict.caught ? "caught" : "MISSED"} ${mutation.name}: seed ${seed || "none"} ${by.slice(0, 160)}`);
   if (!verdict.caught && code !== 0) console.log(output.slice(-1_500));
   return verdict;
