@@ -119,7 +119,7 @@ describe.each(["an unload", "a crash"])("after %s", (how) => {
     // The clock does not wait for the tiered storage.
     await expect.poll(() => topics().holds(TOPIC)).toBe(false);
     await t.time.advance(5 * HOUR);
-    expect(t.cluster.bookies[0].bookie.storage.storedBytes).toBeLessThan(5000);
+    await expect.poll(() => t.cluster.bookies[0].bookie.storage.storedBytes).toBeLessThan(5000);
     expect((await metric("pulsar_storage_offloaded_size"))[0]).toBeGreaterThan(10_000);
   });
 });
