@@ -23,7 +23,7 @@ async function post(url, body, type = "json") {
 const seed = (body, type) => post(`${urls.controlUrl}/seed`, body, type);
 const seedOf = (value) => `{"topic":"t","messages":[{"value":${value}}]}`;
 const objects = (count) => `[${"{},".repeat(count)}{}]`;
-const messages = (count) => `- topic: t\n  messages:\n${"  - { key: k, value: { a: 1 } }\n".repeat(count)}`;
+const messages = (count) => `- topic: t\n  messages:\n${"  - { key: k, value: [{}, {}] }\n".repeat(count)}`;
 const aliased = (text, value, count) => text.replace("%", `&a ${value}`) + text.replace("%", "*a").repeat(count);
 
 describe("a server with a small heap", { timeout: 120_000 }, () => {
