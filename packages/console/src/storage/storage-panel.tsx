@@ -113,7 +113,7 @@ function LedgerText({ ledger }: { ledger: StoredLedger }): ReactNode {
       <span className="soft">
         · {state} · {ledger.entries === 1 ? "1 entry" : `${count(ledger.entries)} entries`} · {bytes(ledger.sizeBytes)}
       </span>
-      {ledger.isUnderReplicated && <span className="bad"> · the broker reports missing copies</span>}
+      {ledger.isUnderReplicated && <span className="bad"> · copies are missing</span>}
     </p>
   );
 }

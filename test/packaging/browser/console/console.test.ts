@@ -145,6 +145,22 @@ it.runIf(runsAll)("the console draws where the bookies store the latest entries,
   await grid.getByRole("rowheader", { name: "12 LAC" }).waitFor();
 });
 
+it.runIf(runsAll)("the console says that a ledger lacks copies, until its bookie is back", async () => {
+  const settings = { metadataStoreSessionTimeoutMillis: 2000, openLedgerRereplicationGracePeriod: 1000 };
+  await using cluster = await startWithControl({ settings });
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  await client.send("orders", "0");
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  await view.open("topic/storage?topic=public/default/orders");
+  await view.shows("1 entry");
+  const warning = view.page.getByText("copies are missing").first();
+  expect(await warning.count()).toBe(0);
+  await cluster.faults.bookie(2).kill();
+  await warning.waitFor();
+  await cluster.faults.bookie(2).restart();
+  await warning.waitFor({ state: "detached" });
+});
+
 describe("browsing", () => {
   const cluster = forSuite(() => startCluster());
   const client = forSuite(async () => new PulsarClient({ serviceUrl: cluster().serviceUrl }));

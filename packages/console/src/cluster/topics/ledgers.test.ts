@@ -40,3 +40,9 @@ test.each([
     { lastConfirmed: expected, waiting: 2 },
   ]);
 });
+
+test("reports missing copies only for the ledgers that auto-recovery lists, because Pulsar flags all of them", () => {
+  const ledgers = [3, 5].map((ledgerId) => ({ ledgerId, entries: 1, metadata, underReplicated: true }));
+  const stored = storedLedgers({ ledgers, lastConfirmedEntry: "5:0" }, [3, 4]);
+  expect(stored.map(({ isUnderReplicated }) => isUnderReplicated)).toEqual([true, false]);
+});

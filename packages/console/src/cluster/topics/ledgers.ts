@@ -4,6 +4,8 @@ import { ledgerSizes, parsePosition } from "@pulsewire/workbench/topics/position
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 
+const UNDER_REPLICATED_PATH = "/api/v1/autorecovery/list_under_replicated_ledger";
+
 /** Entries that are stored on the same bookies. */
 export interface Fragment {
   readonly firstEntryId: number;
@@ -42,8 +44,11 @@ function quorumsIn(metadata: string): StoredLedger["quorums"] {
   return Object.values(quorums).some(Number.isNaN) ? undefined : quorums;
 }
 
-/** Returns the ledgers of a topic, oldest first. */
-export function storedLedgers(stats: InternalStats): StoredLedger[] {
+/**
+ * Returns the ledgers of a topic, oldest first.
+ * @param underReplicated The ids of the ledgers for which auto-recovery has found missing copies.
+ */
+export function storedLedgers(stats: InternalStats, underReplicated: readonly number[] = []): StoredLedger[] {
   const sizes = ledgerSizes(stats);
   const last = parsePosition(stats.lastConfirmedEntry);
   return stats.ledgers.map((ledger, index) => {
@@ -58,7 +63,7 @@ export function storedLedgers(stats: InternalStats): StoredLedger[] {
       sizeBytes: isOpen ? stats.currentLedgerSize : ledger.size,
       isOpen,
       isOffloaded: ledger.offloaded,
-      isUnderReplicated: ledger.underReplicated === true,
+      isUnderReplicated: underReplicated.includes(ledger.ledgerId),
       quorums: quorumsIn(metadata),
       lastConfirmed: last?.ledgerId === ledger.ledgerId ? last.entryId : otherwise,
       waiting: isOpen ? Number(stats.pendingAddEntriesCount ?? 0) : 0,
@@ -92,7 +97,11 @@ export function useStorage({ name }: TopicRef): Answer<TopicStorage> {
     async ({ admin }, signal) => {
       const path = `${adminPath(name)}/internalStats`;
       const stats = await admin.request<InternalStats>("GET", path, { query: { metadata: true }, signal });
-      const ledgers = storedLedgers(stats);
+      // Pulsar sets this flag for healthy ledgers too, so auto-recovery must confirm it. Only Pulsewire's server answers.
+      const underReplicated = stats.ledgers.some((ledger) => ledger.underReplicated === true)
+        ? await admin.request<number[]>("GET", UNDER_REPLICATED_PATH, { signal }).catch(() => [])
+        : [];
+      const ledgers = storedLedgers(stats, underReplicated);
       const used = ledgers.flatMap(({ fragments }) => fragments.flatMap(({ bookies }) => bookies));
       // Only super users can list the bookies. Others see those that store this topic.
       const all = await admin.bookies.list({ signal }).catch(() => []);
