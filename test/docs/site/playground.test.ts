@@ -164,6 +164,8 @@ it("loses nothing when bookies die", async () => {
   const { page, frame, click, sees, flows } = await open();
   await flows();
   await click("Kill a bookie");
+  // The first bookie runs the Auditor, whose death would skip the promised 15 seconds.
+  await sees(/Killed \S+:318[2-5]\./);
   await frame
     .getByText(/from [1-9]\d*$/)
     .first()

@@ -18,7 +18,8 @@ export class NodeGroup {
   kill(preferred: readonly string[]): Promise<string | undefined> {
     return this.#inTurn(async () => {
       const living = this.nodes.filter((node) => !this.dead.has(node));
-      const victim = living.find(({ id }) => preferred.includes(id)) ?? living[0];
+      // The first bookie runs the Auditor. Its successor would restore the lost copies at once, without the delay.
+      const victim = living.findLast(({ id }) => preferred.includes(id)) ?? living.at(-1);
       if (victim === undefined) return undefined;
       await victim.faults.kill();
       this.dead.add(victim);
@@ -29,7 +30,7 @@ export class NodeGroup {
   /** Restarts all dead nodes, and resolves with their ids. */
   restart(): Promise<string[]> {
     return this.#inTurn(async () => {
-      const dead = [...this.dead];
+      const dead = this.nodes.filter((node) => this.dead.has(node));
       for (const node of dead) {
         await node.faults.restart();
         this.dead.delete(node);
