@@ -1,3 +1,4 @@
+import { deferred } from "../kit/deferred.ts";
 import { brokenResponses } from "../kit/fake-microtasks.ts";
 import {
   type Address,
@@ -11,9 +12,14 @@ import {
 } from "../network.ts";
 import { MemoryChannel } from "./memory-channel.ts";
 
+/** A channel or a pending request, which ends when its listener closes. */
+interface Connection {
+  destroy(): void;
+}
+
 type Endpoint =
-  | { kind: "stream"; tls: boolean; accept: (channel: Channel) => void; open: Set<Channel> }
-  | { kind: "http"; handlers: HttpHandlers; open: Set<Channel> };
+  | { kind: "stream"; tls: boolean; accept: (channel: Channel) => void; open: Set<Connection> }
+  | { kind: "http"; handlers: HttpHandlers; open: Set<Connection> };
 
 /** A network within the process. It does not open any ports of the machine. */
 export type MemoryNetwork = Network;
@@ -76,7 +82,7 @@ class MemoryNetworkImplementation implements MemoryNetwork {
       port,
       close: async () => {
         this.#endpoints.delete(key);
-        for (const channel of endpoint.open) channel.destroy();
+        for (const connection of endpoint.open) connection.destroy();
       },
     };
   }
@@ -84,9 +90,23 @@ class MemoryNetworkImplementation implements MemoryNetwork {
   async fetch(request: Request): Promise<Response> {
     const broken = await brokenResponses();
     if (broken !== undefined) throw new NetworkError("Unsupported", broken);
+    const aborted = (): NetworkError => new NetworkError("Aborted", `the request to ${request.url} was aborted`);
+    if (request.signal.aborted) throw aborted();
     const endpoint = this.#endpoints.get(hostKey(new URL(request.url)));
     if (endpoint?.kind !== "http") throw new NetworkError("ConnectFailed", `no listener exists at ${request.url}`);
-    return endpoint.handlers.fetch(request, "memory");
+    const { promise: interrupted, reject } = deferred<never>();
+    const abort = (): void => reject(aborted());
+    const connection: Connection = {
+      destroy: () => reject(new NetworkError("ConnectFailed", `${request.url} has closed without a response`)),
+    };
+    request.signal.addEventListener("abort", abort);
+    endpoint.open.add(connection);
+    try {
+      return await Promise.race([interrupted, endpoint.handlers.fetch(request, "memory")]);
+    } finally {
+      request.signal.removeEventListener("abort", abort);
+      endpoint.open.delete(connection);
+    }
   }
 }
 
