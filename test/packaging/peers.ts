@@ -127,6 +127,17 @@ server.close();`,
   vitest: `import { test } from "@pulsewire/server/vitest";
 test("the fixture is a cluster", async ({ pulsar, expect }) => {
   expect((await (await pulsar.client.createProducer({ topic: "t" })).send("x")).entryId).toBe(0);
+});
+const withTopic = test.extend({ topic: async ({ pulsar }, use) => use(await pulsar.client.createProducer({ topic: "t" })) });
+const virtual = withTopic.extend({ pulsarOptions: { clock: "virtual" } });
+virtual("the options reach the cluster of all fixtures", async ({ pulsar, topic, expect }) => {
+  await pulsar.time.advance(1000);
+  expect(await pulsar.admin.topics.list("public/default")).toEqual([topic.topic]);
+});
+virtual.extend({ failOnPitfalls: true }).fails("a pitfall fails the test", async ({ pulsar }) => {
+  await pulsar.client.send("prices", "old");
+  await pulsar.client.subscribe({ topic: "prices", subscription: "s" });
+  await pulsar.settle();
 });`,
   "@aws-sdk/client-s3": OFFLOADING,
   "@azure/storage-blob": OFFLOADING,
