@@ -22,6 +22,7 @@ export interface PulsarHandlersOptions {
 
 function checkUrl(name: string, url: unknown, scheme: RegExp, schemes: string): void {
   if (typeof url === "string" && scheme.test(url)) return;
+  if (url instanceof URL) throw new TypeError(`${name} must be a string; pass the href of the URL`);
   throw new TypeError(`${name} must be a URL with ${schemes}, not ${JSON.stringify(url)}`);
 }
 
@@ -36,11 +37,11 @@ interface InterceptedClient {
 
 const INTERNAL_ERROR = 1011;
 
-/** A URL of the application, and the broker that serves it. */
+/** A URL of the application, and the brokers that can serve it. */
 export interface Route {
   readonly url: string;
   readonly cluster: TestCluster;
-  readonly brokerUrl: string;
+  readonly brokerUrls: readonly string[];
 }
 
 /** msw passes a WebSocket to all handlers that match. The first one serves it, which is that of the latest `use`. */
@@ -90,7 +91,10 @@ export function pulsarHandlers(
     const bytes = await request.arrayBuffer();
     const body = bytes.byteLength === 0 ? null : bytes;
     const init: RequestInit = { method: request.method, headers: withoutPage(request.headers), body };
-    return bypassingMsw(cluster.runtime.network).fetch(new Request(new URL(path + search, cluster.adminUrl), init));
+    const brokerUrls =
+      adminUrl === cluster.adminUrl ? [adminUrl] : cluster.cluster.brokers.map(({ urls }) => urls.webServiceUrl);
+    const target = new URL(path + search, livingBroker(cluster, brokerUrls));
+    return bypassingMsw(cluster.runtime.network).fetch(new Request(target, init));
   };
   const links = routes.map(socketHandlerOf);
   const rest = restPatterns(adminUrl).map((pattern) => http.all(pattern, answer));
@@ -118,18 +122,26 @@ export function restPatterns(adminUrl: string): string[] {
   return spellings(adminUrl.replace(/\/$/, "")).flatMap((origin) => [`${origin}/admin/*`, `${origin}/lookup/*`]);
 }
 
-/** Returns a route for each form of each host in an application's service URL. */
+/** Returns a route for each form of each host in an application's service URL. The hosts divide the brokers among them. */
 export function routesOf(cluster: TestCluster, webSocketUrl: string = cluster.webSocketUrl): Route[] {
   const brokers = urlsIn(cluster.webSocketUrl);
-  return urlsIn(webSocketUrl).flatMap((given, i) =>
-    socketSpellings(given).map((url) => ({ url, cluster, brokerUrl: brokers[i] ?? (brokers[0] as string) })),
-  );
+  return urlsIn(webSocketUrl).flatMap((given, i, { length }) => {
+    const brokerUrls = i < brokers.length ? brokers.filter((_, at) => at % length === i) : brokers;
+    return socketSpellings(given).map((url) => ({ url, cluster, brokerUrls }));
+  });
 }
 
-/** Connects to the broker of a route on behalf of a client, which the cluster adopts. */
-export function connectOver({ url, cluster, brokerUrl }: Route, options: ConnectOptions): Promise<Channel> {
+/** Like a load balancer, returns the first of the URLs whose broker runs. If none does, returns the first URL. */
+function livingBroker(cluster: TestCluster, urls: readonly string[]): string {
+  const ports = cluster.livingUrls.map((url) => new URL(url).port);
+  return urls.find((url) => ports.includes(new URL(url).port)) ?? (urls[0] as string);
+}
+
+/** Connects to a broker of a route on behalf of a client, which the cluster adopts. */
+export function connectOver({ url, cluster, brokerUrls }: Route, options: ConnectOptions): Promise<Channel> {
   const { runtime } = cluster;
   adopt(options.owner, cluster, url);
+  const brokerUrl = livingBroker(cluster, brokerUrls);
   const connecting = bypassingMsw(runtime.network).connect({ transport: "websocket", url: brokerUrl }, options);
   // The handshake on a port takes real time.
   return cluster.hasPorts ? (runtime.load?.(connecting) ?? connecting) : connecting;

@@ -177,6 +177,20 @@ it("serves the URLs of a cluster with several brokers", async () => {
   }
 });
 
+it.each([{ network: "memory" }, {}])("leads one URL to a living broker, with %j", async (options) => {
+  await using t = await startTestCluster({ ...options, brokers: 2, clock: "virtual" });
+  const adminUrl = "https://pulsar.example.com";
+  const server = setupServer(...pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP, adminUrl }));
+  server.listen({ onUnhandledRequest: "error" });
+  using _ = { [Symbol.dispose]: () => server.close() };
+  await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, logger: SILENT });
+  await client.send("orders", "before");
+  await t.cluster.faults.broker(0).kill();
+  await t.time.advance(120_000);
+  await client.send("orders", "after");
+  expect(await new PulsarAdmin({ serviceUrl: adminUrl }).topics.stats("orders")).toHaveProperty("publishers.length", 1);
+});
+
 it("delivers the frame that a broker sends just before it closes the connection", async () => {
   const settings = {
     authenticationEnabled: true,
@@ -279,6 +293,7 @@ it("pulsarHandlers rejects unknown options, and a first argument that is not a c
     /no option "websocketUrl"; did you mean webSocketUrl/,
   );
   expect(() => pulsarHandlers(t, { webSocketUrl: "https://a" })).toThrow(/webSocketUrl must be a URL with ws:/);
+  expect(() => pulsarHandlers(t, wrong({ webSocketUrl: new URL(URL_OF_THE_APP) }))).toThrow("must be a string");
   expect(() => pulsarHandlers(t, wrong({ adminUrl: 5 }))).toThrow(/adminUrl must be a URL with http:/);
   expect(() => pageRuntime(wrong({}))).toThrow(/needs a cluster returned by startTestCluster/);
   expect(() => pulsarHandlers(undefined as never)).toThrow(/needs a cluster returned by startTestCluster/);

@@ -114,6 +114,11 @@ export class TestCluster implements AsyncDisposable {
     return this.#parts.sharing !== undefined;
   }
 
+  /** @internal The admin URLs of the brokers that run. */
+  get livingUrls(): string[] {
+    return this.#parts.cluster.admin.brokers.map(({ webServiceUrl }) => webServiceUrl);
+  }
+
   /** @internal Resolves when `close` is called. */
   get closing(): Promise<void> {
     return this.#closing.promise;
