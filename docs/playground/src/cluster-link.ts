@@ -1,4 +1,5 @@
 import type { TestCluster } from "@pulsewire/server/msw";
+import type { NodeGroup } from "./demo/node-group.ts";
 
 type Network = NonNullable<TestCluster["clientOptions"]["runtime"]["network"]>;
 
@@ -17,24 +18,17 @@ export interface ClusterLink {
 /** The element of the console's frame, through which the page passes its cluster to the console. */
 export type LinkedFrame = HTMLIFrameElement & { cluster?: ClusterLink };
 
-export function linkTo({ cluster, clientOptions }: TestCluster, deadBookies: () => string[]): ClusterLink {
+export function linkTo({ cluster, clientOptions }: TestCluster, brokers: NodeGroup, bookies: NodeGroup): ClusterLink {
   const network = clientOptions.runtime.network as Network;
-  const onLivingBroker = async <T>(call: (url: string) => Promise<T>): Promise<T> => {
-    for (const { urls } of cluster.brokers) {
-      try {
-        return await call(urls.webServiceUrl);
-      } catch (error) {
-        if ((error as { code?: string }).code !== "ConnectFailed") throw error;
-      }
-    }
-    throw new TypeError("All brokers are dead");
+  const livingBroker = (): string => {
+    const broker = cluster.brokers[brokers.nodes.findIndex((node) => !brokers.dead.has(node))];
+    if (broker === undefined) throw new TypeError("All brokers are dead");
+    return broker.urls.webServiceUrl;
   };
   return {
-    deadBookies,
-    fetch: (path, init) => onLivingBroker((url) => network.fetch(new Request(url + path, init))),
-    connect: () =>
-      onLivingBroker((url) =>
-        network.connect({ transport: "websocket", url: `${url.replace(/^http/, "ws")}/ws/binary` }),
-      ),
+    deadBookies: () => [...bookies.dead].map(({ id }) => id),
+    fetch: async (path, init) => network.fetch(new Request(livingBroker() + path, init)),
+    connect: async () =>
+      network.connect({ transport: "websocket", url: `${livingBroker().replace(/^http/, "ws")}/ws/binary` }),
   };
 }

@@ -42,7 +42,7 @@ export async function startDemo(): Promise<Demo> {
     t.cluster.brokers.map(({ urls }, i) => ({ id: urls.brokerId, faults: faults.broker(i) })),
   );
   const bookies = new NodeGroup(t.cluster.bookies.map(({ id }) => ({ id, faults: faults.bookie(id) })));
-  const link = linkTo(t, () => [...bookies.dead].map(({ id }) => id));
+  const link = linkTo(t, brokers, bookies);
   const tally = new Tally();
   const till = new Till(client, tally);
   const crew = new Crew(client, tally);
