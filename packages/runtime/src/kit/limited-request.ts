@@ -5,6 +5,10 @@ import { Timeout } from "./timeout.ts";
 /** Default time limit of an HTTP request, in ms. */
 export const REQUEST_TIMEOUT_MS = 30_000;
 
+export function requestAborted(route: string): NetworkError {
+  return new NetworkError("Aborted", `the request to ${route} was aborted`);
+}
+
 /**
  * Runs an HTTP exchange. Rejects with `ConnectTimeout` after its time limit, or with `Aborted` if the request's signal is
  * aborted, and then aborts the signal of `exchange`.
@@ -19,8 +23,7 @@ export async function limitedRequest(
   exchange: (signal: AbortSignal) => Promise<Response>,
   route: string = request.url,
 ): Promise<Response> {
-  const aborted = (): NetworkError => new NetworkError("Aborted", `the request to ${route} was aborted`);
-  if (request.signal.aborted) throw aborted();
+  if (request.signal.aborted) throw requestAborted(route);
   const controller = new AbortController();
   const late = (): never => {
     throw new NetworkError("ConnectTimeout", `${route} did not respond within ${timeoutMs} ms`);
@@ -29,7 +32,7 @@ export async function limitedRequest(
     skipsStalls: true,
     onFailed: (error) => controller.abort(error),
   });
-  const onAbort = (): void => timeout.fail(aborted());
+  const onAbort = (): void => timeout.fail(requestAborted(route));
   request.signal.addEventListener("abort", onAbort);
   try {
     return await timeout.run(() => exchange(controller.signal));

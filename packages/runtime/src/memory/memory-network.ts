@@ -1,5 +1,6 @@
 import { deferred } from "../kit/deferred.ts";
 import { brokenResponses } from "../kit/fake-microtasks.ts";
+import { requestAborted } from "../kit/limited-request.ts";
 import {
   type Address,
   type Channel,
@@ -87,15 +88,15 @@ class MemoryNetworkImplementation implements MemoryNetwork {
     };
   }
 
+  /** Has no time limit, because this network has no clock. */
   async fetch(request: Request): Promise<Response> {
     const broken = await brokenResponses();
     if (broken !== undefined) throw new NetworkError("Unsupported", broken);
-    const aborted = (): NetworkError => new NetworkError("Aborted", `the request to ${request.url} was aborted`);
-    if (request.signal.aborted) throw aborted();
+    if (request.signal.aborted) throw requestAborted(request.url);
     const endpoint = this.#endpoints.get(hostKey(new URL(request.url)));
     if (endpoint?.kind !== "http") throw new NetworkError("ConnectFailed", `no listener exists at ${request.url}`);
     const { promise: interrupted, reject } = deferred<never>();
-    const abort = (): void => reject(aborted());
+    const abort = (): void => reject(requestAborted(request.url));
     const connection: Connection = {
       destroy: () => reject(new NetworkError("ConnectFailed", `${request.url} has closed without a response`)),
     };

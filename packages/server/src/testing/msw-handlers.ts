@@ -91,6 +91,7 @@ export function pulsarHandlers(
     const bytes = await request.arrayBuffer();
     const body = bytes.byteLength === 0 ? null : bytes;
     const init: RequestInit = { method: request.method, headers: withoutPage(request.headers), body };
+    // The cluster's own admin URL names one broker, so it must fail when that broker is dead.
     const brokerUrls =
       adminUrl === cluster.adminUrl ? [adminUrl] : cluster.cluster.brokers.map(({ urls }) => urls.webServiceUrl);
     const target = new URL(path + search, livingBroker(cluster, brokerUrls));
@@ -133,7 +134,8 @@ export function routesOf(cluster: TestCluster, webSocketUrl: string = cluster.we
 
 /** Like a load balancer, returns the first of the URLs whose broker runs. If none does, returns the first URL. */
 function livingBroker(cluster: TestCluster, urls: readonly string[]): string {
-  const ports = cluster.livingUrls.map((url) => new URL(url).port);
+  // A broker serves WebSockets and the admin API on the same port.
+  const ports = cluster.livingAdminUrls.map((url) => new URL(url).port);
   return urls.find((url) => ports.includes(new URL(url).port)) ?? (urls[0] as string);
 }
 

@@ -115,7 +115,7 @@ export class TestCluster implements AsyncDisposable {
   }
 
   /** @internal The admin URLs of the brokers that run. */
-  get livingUrls(): string[] {
+  get livingAdminUrls(): string[] {
     return this.#parts.cluster.admin.brokers.map(({ webServiceUrl }) => webServiceUrl);
   }
 

@@ -97,7 +97,8 @@ export function useStorage({ name }: TopicRef): Answer<TopicStorage> {
     async ({ admin }, signal) => {
       const path = `${adminPath(name)}/internalStats`;
       const stats = await admin.request<InternalStats>("GET", path, { query: { metadata: true }, signal });
-      // Pulsar sets this flag for healthy ledgers too, so auto-recovery must confirm it. Only Pulsewire's server answers.
+      // Pulsar sets this flag for healthy ledgers too, so auto-recovery must confirm it.
+      // The request fails on Pulsar's brokers, for ordinary users, and if the list is empty.
       const underReplicated = stats.ledgers.some((ledger) => ledger.underReplicated === true)
         ? await admin.request<number[]>("GET", UNDER_REPLICATED_PATH, { signal }).catch(() => [])
         : [];
