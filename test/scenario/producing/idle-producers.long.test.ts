@@ -8,7 +8,7 @@ const edited = defineTopic("orders", { schema: jsonSchema(Order.extend({ quantit
 const plain = defineTopic("orders", { schema: stringSchema() });
 
 async function start(partitions = 0, settings = {}, clientOptions = {}) {
-  const s = await startService({ producerIdleTimeoutMs: 0, ...clientOptions }, { network: "memory", settings });
+  const s = await startService({ producerIdleTimeoutMs: 3_600_000, ...clientOptions }, { network: "memory", settings });
   const { t } = s;
   if (partitions > 0) await t.admin.topics.createPartitioned("orders", partitions);
   return {

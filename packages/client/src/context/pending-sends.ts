@@ -11,9 +11,15 @@ export interface HeldSends {
 }
 
 export interface FlushedProducer {
-  readonly isConnected: boolean;
+  readonly isReachable: boolean;
   readonly isIdle: boolean;
   flush(): Promise<void>;
+}
+
+/** The values that wait in `sendTo`. */
+export interface HeldValues extends HeldSends {
+  /** Whether their producer is connected or waking. */
+  readonly isReachable: boolean;
 }
 
 /** All messages of a client that are not stored yet. */
@@ -21,7 +27,7 @@ export class PendingSends {
   /** The messages of `client.send`. */
   sender: HeldSends | undefined;
   /** The subscribers of `sendTo` that hold values. */
-  readonly streams: Set<HeldSends> = new Set();
+  readonly streams: Set<HeldValues> = new Set();
   readonly #producers: () => readonly FlushedProducer[];
 
   constructor(producers: () => readonly FlushedProducer[]) {
@@ -33,9 +39,9 @@ export class PendingSends {
     return this.sender?.isHolding === true || this.storing().length > 0;
   }
 
-  /** Returns the connected producers that wait for receipts. */
+  /** Returns the producers that wait for receipts, and are connected or waking. */
   storing(): FlushedProducer[] {
-    return this.#producers().filter(({ isConnected, isIdle }) => isConnected && !isIdle);
+    return this.#producers().filter(({ isReachable, isIdle }) => isReachable && !isIdle);
   }
 
   /** Resolves with whether the brokers have stored all messages so far. Never rejects. */

@@ -91,7 +91,10 @@ export interface PulsarClientOptions {
    * reject with code `TooManyPartitions`. Default 10,000.
    */
   maxPartitions?: number;
-  /** Time in ms without a message after which `client.send` closes a producer. 0 keeps them open. Default 60,000. */
+  /**
+   * Time in ms without a message after which `client.send` closes a producer. 0 keeps them open, and registers them again
+   * after each lost connection. Default 60,000.
+   */
   producerIdleTimeoutMs?: number;
   /** The advertised listener of the brokers to connect to. Default: the brokers' internal listener. */
   listenerName?: string;

@@ -218,7 +218,7 @@ export class Shutdown {
   /** Lets the messages that wait for a producer reach it. A stream whose producer has no connection cannot move. */
   async #passOn(withStreams: boolean): Promise<void> {
     const { sender, streams } = this.#parts.context.sends;
-    const all = [sender ?? [], withStreams ? [...streams].filter(({ isStoring }) => isStoring) : []].flat();
+    const all = [sender ?? [], withStreams ? [...streams].filter(({ isReachable }) => isReachable) : []].flat();
     await Promise.all(
       all.map(async (held) => {
         if (held.isHolding && !this.#stalled.has(held) && !(await this.#whileMoving(held))) this.#stalled.add(held);

@@ -1,6 +1,6 @@
 import { isBytes, isThenable, type TimeLimit } from "@pulsewire/runtime";
 import { isObservable, Observable, type OperatorFunction, type Subscriber, type Subscription, throwError } from "rxjs";
-import type { HeldSends } from "../context/pending-sends.ts";
+import type { HeldValues } from "../context/pending-sends.ts";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { Changes } from "../kit/changes.ts";
 import { isOwnClient } from "../kit/own-client.ts";
@@ -37,7 +37,14 @@ export type Sendable<T = Uint8Array> = ProducerMessage<T> | BareMessage<T>;
 type Throttling = Partial<
   Pick<
     TopicProducer,
-    "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate" | "hold" | "warnings" | "holdingStreams"
+    | "maxPendingMessages"
+    | "isReachable"
+    | "whenRoom"
+    | "limitWaitForRoom"
+    | "sendLate"
+    | "hold"
+    | "warnings"
+    | "holdingStreams"
   >
 >;
 
@@ -101,7 +108,7 @@ function snapshotOfSendable<T>(producer: Throttling, message: Sendable<T>): Snap
   return () => copy;
 }
 
-class Sending<T> implements HeldSends {
+class Sending<T> implements HeldValues {
   passed = 0;
   readonly #changes = new Changes();
   readonly #producer: Producer<T>;
@@ -140,6 +147,10 @@ class Sending<T> implements HeldSends {
     return this.#producer.isConnected;
   }
 
+  get isReachable(): boolean {
+    return (this.#producer as Throttling).isReachable ?? this.isStoring;
+  }
+
   async whenPassed(): Promise<boolean> {
     const all = this.passed + this.#waiting.length - this.#next;
     await this.#changes.until(() => this.passed >= all || this.#to.closed);
@@ -147,7 +158,7 @@ class Sending<T> implements HeldSends {
   }
 
   /** The streams that a closing client waits for. */
-  get #streams(): Set<HeldSends> | undefined {
+  get #streams(): Set<HeldValues> | undefined {
     return (this.#producer as Throttling).holdingStreams;
   }
 
