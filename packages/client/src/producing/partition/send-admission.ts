@@ -11,7 +11,7 @@ import type { Batcher } from "./batcher.ts";
 import { BurstWatch } from "./burst-watch.ts";
 import type { PayloadPool } from "./payload-pool.ts";
 
-/** A send that waits for room, or a flush that waits for earlier sends. */
+/** A send that waits for room or for its partition, or a flush that waits for earlier sends. */
 type Waiting =
   | { kind: "send"; message: ProducerMessage; payload: Uint8Array; id: Deferred<MessageId>; sinceMs: number }
   | { kind: "flush"; admitted: Deferred<void> };
@@ -35,10 +35,13 @@ export interface SendAdmissionOptions {
 
 /**
  * Accepts messages while the limits for pending messages and memory allow it. Waiting messages are accepted in order.
+ * Accepted messages stay here until the partition is open, because their sequence ids and sizes depend on the broker.
  */
 export class SendAdmission implements MemoryWaiter {
   readonly #options: SendAdmissionOptions;
   readonly #waiting = new Ring<Waiting>();
+  /** The accepted sends, and the flushes behind them. `undefined` once the partition is open. */
+  #early: Ring<Waiting> | undefined = new Ring();
   /** Set if sends without room wait only during a burst. */
   readonly #burst: BurstWatch | undefined;
   /** Resolves the promises of `whenRoom`. */
@@ -66,6 +69,7 @@ export class SendAdmission implements MemoryWaiter {
 
   /** The start of the first waiting send's time limit, or `Infinity`. */
   get oldestMs(): number {
+    for (const early of this.#early ?? []) if (early.kind === "send") return early.sinceMs;
     for (const waiting of this.#waiting) if (waiting.kind === "send") return Math.max(waiting.sinceMs, this.#movedMs);
     return Number.POSITIVE_INFINITY;
   }
@@ -82,11 +86,23 @@ export class SendAdmission implements MemoryWaiter {
       // Try again after the open batches have been sent. A batch that fails immediately makes room.
       refusal = this.#reserve(payload.length);
     }
-    if (refusal === undefined) return this.#options.batcher.add(message, payload, false, waitedMs);
+    if (refusal === undefined) {
+      if (this.#early === undefined) return this.#options.batcher.add(message, payload, false, waitedMs);
+      return this.#keep(this.#early, message, payload, waitedMs);
+    }
     if (this.#options.blockIfQueueFull || this.#burst?.isStalled === false)
       return this.#wait(message, payload, waitedMs);
     const { topic, maxPendingMessages } = this.#options;
     return this.#options.pace.reject(refusalError(refusal, topic, maxPendingMessages));
+  }
+
+  /** Passes the accepted messages on, because the partition has opened. */
+  open(): void {
+    const nowMs = this.#options.limit.nowMs();
+    // A message that fails here makes room, and the next one must line up behind the others.
+    for (let next = this.#early?.shift(); next !== undefined; next = this.#early?.shift()) this.#pass(next, nowMs);
+    this.#early = undefined;
+    this.#admitWaiting();
   }
 
   /** Releases the reservation of messages. */
@@ -116,13 +132,14 @@ export class SendAdmission implements MemoryWaiter {
   }
 
   /**
-   * Resolves once all waiting sends have been accepted. Rejects if they are withdrawn. Returns `undefined` if no send
+   * Resolves once all waiting sends have left. Rejects if an open partition withdraws them. Returns `undefined` if no send
    * is waiting.
    */
   whenAdmitted(): Promise<void> | undefined {
-    if (this.#waiting.length === 0) return undefined;
+    const last = this.#waiting.length > 0 ? this.#waiting : this.#early;
+    if (last === undefined || last.length === 0) return undefined;
     const admitted = deferred<void>();
-    this.#waiting.push({ kind: "flush", admitted });
+    last.push({ kind: "flush", admitted });
     return admitted.promise;
   }
 
@@ -135,13 +152,15 @@ export class SendAdmission implements MemoryWaiter {
     const waiting = [...this.#waiting];
     this.#waiting.clear();
     this.#burst?.stop();
+    this.#rejectEarly(error, () => true);
     this.#reportRoom();
     // These sends waited only because the outage was not known yet.
     const ofSends = this.#burst !== undefined && error.code === "Timeout" ? asLateSend(this.#refusalError()) : error;
     return () => {
       for (const w of waiting) {
         if (w.kind === "send") w.id.resolve(failure(ofSends));
-        else w.admitted.reject(error);
+        else if (this.#early === undefined) w.admitted.reject(error);
+        else w.admitted.resolve();
       }
     };
   }
@@ -154,7 +173,21 @@ export class SendAdmission implements MemoryWaiter {
       if (waiting.kind === "send" && waiting.message.transaction !== undefined) waiting.id.resolve(failure(error));
       else this.#waiting.push(waiting);
     }
+    this.#rejectEarly(error, (early) => early.kind === "send" && early.message.transaction !== undefined);
     this.#admitWaiting();
+  }
+
+  #rejectEarly(error: PulsarError, isAffected: (early: Waiting) => boolean): void {
+    const all = [...(this.#early ?? [])];
+    this.#early?.clear();
+    for (const early of all) if (!isAffected(early)) this.#early?.push(early);
+    for (const early of all.filter(isAffected)) {
+      if (early.kind === "flush") early.admitted.resolve();
+      else {
+        early.id.resolve(failure(error));
+        this.release(1, early.payload.length);
+      }
+    }
   }
 
   get #full(): boolean {
@@ -173,19 +206,36 @@ export class SendAdmission implements MemoryWaiter {
     return undefined;
   }
 
-  #wait(message: ProducerMessage, given: Uint8Array, waitedMs: number): Promise<MessageId> {
-    const payload = this.#options.payloads.keep(message, given);
-    const id = deferred<MessageId>();
+  #wait(message: ProducerMessage, payload: Uint8Array, waitedMs: number): Promise<MessageId> {
     if (this.#waiting.length === 0) this.#storedEntries = this.#options.memoryLimit.storedEntries;
-    this.#waiting.push({ kind: "send", message, payload, id, sinceMs: this.#options.limit.add(waitedMs) });
+    const id = this.#keep(this.#waiting, message, payload, waitedMs);
     this.#burst?.onWait();
     this.#options.memoryLimit.notify(this);
+    return id;
+  }
+
+  #keep(line: Ring<Waiting>, message: ProducerMessage, given: Uint8Array, waitedMs: number): Promise<MessageId> {
+    const { payloads, limit } = this.#options;
+    const id = deferred<MessageId>();
+    line.push({ kind: "send", message, payload: payloads.keep(message, given), id, sinceMs: limit.add(waitedMs) });
     return id.promise;
+  }
+
+  /** Moves an accepted send, or a flush, to its next place. */
+  #accept(next: Waiting, nowMs: number): void {
+    if (this.#early === undefined) this.#pass(next, nowMs);
+    else this.#early.push(next);
+  }
+
+  #pass(next: Waiting, nowMs: number): void {
+    const { batcher } = this.#options;
+    if (next.kind === "flush") next.admitted.resolve();
+    else batcher.add(next.message, next.payload, true, nowMs - next.sinceMs).then(next.id.resolve, next.id.reject);
   }
 
   #refuseWaiting(): void {
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
-      if (next.kind === "flush") next.admitted.resolve();
+      if (next.kind === "flush") this.#accept(next, this.#options.limit.nowMs());
       else next.id.resolve(failure(this.#refusalError()));
     }
   }
@@ -207,20 +257,15 @@ export class SendAdmission implements MemoryWaiter {
         this.#burst?.stop();
         return;
       }
-      if (next.kind === "flush") {
-        this.#waiting.shift();
-        next.admitted.resolve();
-        continue;
-      }
-      if (this.#reserve(next.payload.length) !== undefined) {
+      if (next.kind === "send" && this.#reserve(next.payload.length) !== undefined) {
         this.#options.memoryLimit.notify(this);
         // Send the open batches now. Only their receipts make room, so waiting for more messages is pointless.
         this.#options.batcher.flush();
         return;
       }
       this.#waiting.shift();
-      const waitedMs = nowMs - Math.max(next.sinceMs, this.#movedMs);
-      this.#options.batcher.add(next.message, next.payload, true, waitedMs).then(next.id.resolve, next.id.reject);
+      if (next.kind === "send") next.sinceMs = Math.max(next.sinceMs, this.#movedMs);
+      this.#accept(next, nowMs);
     }
   }
 }
