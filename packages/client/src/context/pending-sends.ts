@@ -1,3 +1,11 @@
+import type { Clock } from "@pulsewire/runtime";
+import { type PulsarError, toPulsarError } from "../errors/errors.ts";
+import { outageOf } from "../errors/outage.ts";
+import { isRefusal } from "./retry-timer.ts";
+
+/** Time in ms for which a failed attempt to connect counts. An unready service may get no request that tries again. */
+const UNREACHABLE_MS = 60_000;
+
 /** Messages that the client has accepted, and that wait for their producer. */
 export interface HeldSends {
   /** Whether any message waits. */
@@ -13,7 +21,7 @@ export interface HeldSends {
 export interface FlushedProducer {
   readonly isReachable: boolean;
   readonly isIdle: boolean;
-  flush(): Promise<void>;
+  flushPartitions(): Promise<void>;
 }
 
 /** The values that wait in `sendTo`. */
@@ -28,10 +36,37 @@ export class PendingSends {
   sender: HeldSends | undefined;
   /** The subscribers of `sendTo` that hold values. */
   readonly streams: Set<HeldValues> = new Set();
+  /** Above 0 while a message of the application is neither stored nor rejected. */
+  unsettled = 0;
+  /** Rises whenever a message of the application times out, or is cut off by a close. */
+  cutOffs = 0;
+  readonly #clock: Clock;
   readonly #producers: () => readonly FlushedProducer[];
+  #unreachableUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(producers: () => readonly FlushedProducer[]) {
+  constructor(clock: Clock, producers: () => readonly FlushedProducer[]) {
+    this.#clock = clock;
     this.#producers = producers;
+  }
+
+  /** Whether a message has recently waited for a connection in vain, and no broker has accepted the client since. */
+  get cannotConnect(): boolean {
+    return this.#clock.monotonicMs() < this.#unreachableUntilMs;
+  }
+
+  /** Called when an attempt to reach a broker has failed while a message of the application waits. */
+  onAttemptFailed(error: PulsarError): void {
+    if (!isRefusal(error)) this.#unreachableUntilMs = this.#clock.monotonicMs() + UNREACHABLE_MS;
+  }
+
+  /** Called when a broker has accepted a producer or a consumer. */
+  onAccepted(): void {
+    this.#unreachableUntilMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Called when a message of the application fails after a wait. */
+  onFailed(error: unknown): void {
+    if (isCutOff(toPulsarError(error))) this.cutOffs++;
   }
 
   /** Whether a message is on its way, and has a connection or waits for its first one. */
@@ -52,7 +87,16 @@ export class PendingSends {
 
   /** Same as `flush`, but only for the messages that producers have. Each send reports its own failure. */
   async flushProducers(producers: readonly FlushedProducer[] = this.#producers()): Promise<boolean> {
-    const flushed = await Promise.allSettled(producers.map((producer) => producer.flush()));
+    const flushed = await Promise.allSettled(producers.map((producer) => producer.flushPartitions()));
     return flushed.every(({ status }) => status === "fulfilled");
   }
+}
+
+/** Returns whether a message has run out of time or was cut off, instead of being refused. */
+function isCutOff(error: PulsarError): boolean {
+  // A send that times out while it waits for room gets one of these codes too.
+  if (error.code === "ProducerQueueIsFull" || error.code === "MemoryBufferIsFull")
+    return outageOf(error, true) !== undefined;
+  // The client retries other passing errors until a time limit ends.
+  return error.retryable || error.code === "AlreadyClosed";
 }

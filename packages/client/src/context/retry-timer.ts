@@ -96,6 +96,7 @@ export class RetryTimer {
   }
 }
 
-function isRefusal(error: PulsarError): boolean {
+/** Returns whether a broker has accepted the connection, and has answered the request with an error. */
+export function isRefusal(error: PulsarError): boolean {
   return !(error instanceof ConnectionError) && error.code !== "Timeout" && error.code !== "AuthenticationError";
 }

@@ -10,12 +10,13 @@ const CREDENTIALS_RETRY_MS = 3500;
 
 /**
  * Retries an operation with increasing delays while it fails with a retryable error. Stops after `operationTimeoutMs`
- * or when the client is closed. `isForSends` tells whether messages can be waiting for it.
+ * or when the client is closed. `isForSends` tells whether messages can be waiting for it, and `onFailed` gets each error.
  */
 export async function retrying<T>(
   context: Pick<ClientContext, "runtime" | "operationTimeoutMs" | "waits" | "pool">,
   operation: () => Promise<T>,
   isForSends = false,
+  onFailed?: (error: PulsarError) => void,
 ): Promise<T> {
   const { runtime, operationTimeoutMs, waits } = context;
   const timer = new RetryTimer(context, isForSends);
@@ -26,6 +27,7 @@ export async function retrying<T>(
         return await operation();
       } catch (error) {
         const failure: PulsarError = toPulsarError(error);
+        onFailed?.(failure);
         const waitMs = timer.nextMs(true, failure, limit.remainingMs);
         const unusedMs =
           failure instanceof CredentialsError ? Math.max(0, operationTimeoutMs - CREDENTIALS_RETRY_MS) : 0;
@@ -44,8 +46,14 @@ export function fetchSchema(
   topic: string,
   version?: Uint8Array,
   migratedToUrl?: string,
+  onFailed?: (error: PulsarError) => void,
 ): Promise<SchemaInfo | undefined> {
   // Producers ask for the latest version before they open.
   const isForSends = version === undefined;
-  return retrying(context, () => context.lookup.getSchema(topic, version, undefined, migratedToUrl), isForSends);
+  return retrying(
+    context,
+    () => context.lookup.getSchema(topic, version, undefined, migratedToUrl),
+    isForSends,
+    onFailed,
+  );
 }

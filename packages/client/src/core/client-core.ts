@@ -177,7 +177,7 @@ export class ClientCore {
       waits,
       turn: new Turn(clock),
       pace: new FailurePace(clock),
-      sends: new PendingSends(() => this.#producers()),
+      sends: new PendingSends(clock, () => this.#producers()),
       transactionUses: 0,
       nextId: () => nextId++,
     };
@@ -245,7 +245,8 @@ export class ClientCore {
   health(): ClientHealth {
     const state = this.#state;
     const disconnected = this.#disconnected();
-    const isConnected = this.#needed().every((open) => open.disconnected().length === 0);
+    const isConnected =
+      !this.context.sends.cannotConnect && this.#needed().every((open) => open.disconnected().length === 0);
     this.#watch.check();
     const ready = state === "open" && isConnected && !this.#isOpening && !this.context.stalls.isUnready;
     const blockedKeys = this.#consumers().flatMap((consumer) => consumer.blockedKeys());

@@ -9,6 +9,9 @@ export interface ClientHealth {
    * being created, once an outage or the wait for a key, schema or codec has lasted 5 s, and while the broker keeps
    * rejecting a schema of `client.send`. The producers of letters, idle ones of `client.send`, and those that wait
    * for exclusive access do not count.
+   *
+   * Also false after an attempt to connect has failed while a message of the application waited. That ends when a broker
+   * accepts a producer or consumer, or a minute after the last such attempt.
    */
   readonly ready: boolean;
   /** `draining` after a call of `close({ drain: true })`, until all messages are finished. */

@@ -46,6 +46,8 @@ export class Shutdown {
   readonly #consumers = new Map<SubscriptionConsumer, ConsumerShutdown>();
   /** Whether each flush of a drain has stored its messages. */
   readonly #flushes: Promise<boolean>[] = [];
+  /** The value of `PendingSends.cutOffs` at the start. */
+  readonly #cutOffs: number;
   /** The messages that have already used up their time without moving. */
   readonly #stalled = new Set<HeldSends>();
   #sent: Promise<unknown> | undefined;
@@ -54,6 +56,7 @@ export class Shutdown {
   constructor(parts: ShutdownParts, isDrain: boolean) {
     this.#parts = parts;
     this.#isDrain = isDrain;
+    this.#cutOffs = parts.context.sends.cutOffs;
     this.#deadline = new Deadline(parts.context.runtime.clock);
   }
 
@@ -117,7 +120,8 @@ export class Shutdown {
     waits.end(closedMeanwhile());
     await pool.close();
     await this.#parts.release();
-    return areFinished && areEnded && (await Promise.all(this.#flushes)).every(Boolean);
+    const areFlushed = (await Promise.all(this.#flushes)).every(Boolean);
+    return areFinished && areEnded && areFlushed && sends.unsettled === 0 && sends.cutOffs === this.#cutOffs;
   }
 
   /** Without a drain, sends can outlast the deadline. The half second for the last steps follows them. */

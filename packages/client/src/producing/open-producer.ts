@@ -24,7 +24,10 @@ export async function openProducer(
 ): Promise<TopicProducer> {
   // An automatic schema adapts to the topic's schema.
   const adapts = asked.schema?.bind !== undefined;
-  const fetched = adapts || negotiatorOf(asked.schema) ? fetchSchema(context, asked.topic.toString()) : undefined;
+  const fetched =
+    adapts || negotiatorOf(asked.schema)
+      ? fetchSchema(context, asked.topic.toString(), undefined, undefined, asked.messages.onAttemptFailed)
+      : undefined;
   // Counting can create the topic, so it waits if a missing schema can still end the call.
   const counting = fetched && !adapts && !asked.topic.scalable ? countPartitions(context, asked) : undefined;
   const [registered, count] = fetched

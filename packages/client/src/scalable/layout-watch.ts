@@ -26,6 +26,8 @@ export interface LayoutWatchOptions {
   readonly mayCreate?: boolean;
   /** Called with each layout, also with the first one. Not called with outdated layouts. */
   onLayout(layout: TopicLayout): void;
+  /** Called with the error of each attempt to read the layout. */
+  onAttemptFailed?(error: PulsarError): void;
   /** Called if the topic has been deleted. The watch has ended then. */
   onLost(error: PulsarError): void;
 }
@@ -174,6 +176,7 @@ export class LayoutWatch implements WatchHandler {
 
   #onFailed(error: PulsarError): void {
     const { context, topic } = this.#options;
+    this.#options.onAttemptFailed?.(error);
     const isFirst = this.#layout === undefined;
     const isLate = this.#firstLimit.remainingMs === 0;
     if (isFirst ? !error.retryable || isLate : FINAL.has(error.code)) {

@@ -1,4 +1,5 @@
 import type { Clock, SpareBuffers, TimeLimit } from "@pulsewire/runtime";
+import type { UnsettledMessages } from "../../context/unsettled-messages.ts";
 import type { MessageId } from "../../messages/message-id.ts";
 import { batchable, type ProducerMessage, type VersionedMessage } from "../../messages/producer-message.ts";
 import type { TestObserver } from "../../observability/test-observer.ts";
@@ -29,6 +30,7 @@ export interface BatcherParts {
   readonly sequenceIds: SequenceIds;
   readonly spares: SpareBuffers | undefined;
   readonly payloads: PayloadPool;
+  readonly counted: UnsettledMessages | undefined;
   /** The next stage. */
   readonly encoder: EntryEncoder;
 }
@@ -128,7 +130,7 @@ export class Batcher {
   }
 
   #newSend(): PendingSend {
-    const { clock, topic, partition, bucketSplits, timer, limit } = this.#parts;
+    const { clock, topic, partition, bucketSplits, timer, limit, counted } = this.#parts;
     timer.onCreated();
     if (this.#batches.count === 0) {
       this.#openedMs = clock.monotonicMs();
@@ -136,6 +138,7 @@ export class Batcher {
     }
     const send = new PendingSend(this.#nextIndex++, this.#openedMs, topic, partition);
     send.sinceMs = this.#sinceMs;
+    send.group = counted?.enter();
     if (bucketSplits !== undefined) send.hashes = noHashes();
     return send;
   }

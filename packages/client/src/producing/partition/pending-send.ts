@@ -1,4 +1,5 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
+import type { MessageGroup } from "../../context/unsettled-messages.ts";
 import type { Seal } from "../../crypto/entry-encryptor.ts";
 import { throwForCaller } from "../../errors/caller-errors.ts";
 import type { PulsarError } from "../../errors/errors.ts";
@@ -38,6 +39,8 @@ export class PendingSend {
   first: ProducerMessage | undefined;
   /** The key hashes of the messages. Only for a segment of a scalable topic. */
   hashes: EntryHashes | undefined;
+  /** Where its producer counts the entry. */
+  group: MessageGroup | undefined;
   /** Bytes reserved in the memory limit. */
   reservedBytes = 0;
   /** The payload before compression. */

@@ -1,6 +1,7 @@
 import { type Clock, type Deferred, deferred, Ring, type TimeLimit } from "@pulsewire/runtime";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import type { MemoryLimit, MemoryWaiter } from "../../context/memory-limit.ts";
+import type { UnsettledMessages } from "../../context/unsettled-messages.ts";
 import { failure } from "../../errors/caller-errors.ts";
 import { PulsarError } from "../../errors/errors.ts";
 import { asLateSend } from "../../errors/outage.ts";
@@ -29,6 +30,7 @@ export interface SendAdmissionOptions {
   readonly queueFullGraceMs: number;
   readonly limit: TimeLimit;
   readonly payloads: PayloadPool;
+  readonly counted: UnsettledMessages | undefined;
   /** The next stage. */
   readonly batcher: Batcher;
 }
@@ -215,10 +217,10 @@ export class SendAdmission implements MemoryWaiter {
   }
 
   #keep(line: Ring<Waiting>, message: ProducerMessage, given: Uint8Array, waitedMs: number): Promise<MessageId> {
-    const { payloads, limit } = this.#options;
+    const { payloads, limit, counted } = this.#options;
     const id = deferred<MessageId>();
     line.push({ kind: "send", message, payload: payloads.keep(message, given), id, sinceMs: limit.add(waitedMs) });
-    return id.promise;
+    return counted?.track(id.promise) ?? id.promise;
   }
 
   /** Moves an accepted send, or a flush, to its next place. */

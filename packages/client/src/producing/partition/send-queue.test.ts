@@ -23,7 +23,7 @@ function start() {
   const owner = {
     reconnect: vi.fn(),
     onSchemaMissing: vi.fn(),
-    onSettled: (send, isStored) => settled.push([send.sequenceId, isStored]),
+    onSettled: (send, error) => settled.push([send.sequenceId, error === undefined]),
     rejectPending: (error) => queue.rejectAll(error),
   };
   const queue = new SendQueue({ pace: new FailurePace(clock), topic: "t", sendTimeoutMs: 1000, wire }, owner);

@@ -23,8 +23,8 @@ export interface SendQueueOwner {
   reconnect(reason: string): void;
   /** Registers the schema of the next entry, and then calls `pump` or `drop`. */
   onSchemaMissing(send: PendingSend, schema: OwnSchema): void;
-  /** Releases the memory of an entry that has been stored or rejected. */
-  onSettled(send: PendingSend, stored: boolean): void;
+  /** Releases the memory of an entry that has been stored, or rejected with an error. */
+  onSettled(send: PendingSend, error?: PulsarError): void;
   /**
    * Rejects every message sent so far, including messages that are not queued yet. If a later message were stored, a
    * broker that deduplicates would drop the resend of an earlier one.
@@ -109,7 +109,7 @@ export class SendQueue {
       const messageId = stored.get(send.highestSequenceId) ?? stored.get(send.sequenceId);
       if (messageId === undefined) continue;
       send.state = "dropped";
-      this.#owner.onSettled(send, true);
+      this.#owner.onSettled(send);
       send.resolve(messageId.ledgerId, messageId.entryId);
     }
     this.#trim();
@@ -286,7 +286,7 @@ export class SendQueue {
     const { ledgerId = -1, entryId = -1 } = receipt.messageId ?? {};
     // A non-persistent topic gives the same answer for a message that it drops under load.
     send.isDuplicate = ledgerId < 0 && entryId < 0 && !this.#options.topic.startsWith("non-persistent:");
-    this.#owner.onSettled(send, true);
+    this.#owner.onSettled(send);
     send.resolve(ledgerId, entryId);
     // Later entries can have been rejected before this receipt.
     this.#trim();
@@ -296,7 +296,7 @@ export class SendQueue {
     // Mark the entry, because the encoder may still be working on it and must not settle it again.
     send.state = "dropped";
     for (const barrier of this.#barriers) if (send.index <= barrier.upTo) barrier.error ??= error;
-    this.#owner.onSettled(send, false);
+    this.#owner.onSettled(send, error);
     if (after === undefined) send.reject(error);
     else void after.then(() => send.reject(error));
     this.#releaseBarriers();
