@@ -198,6 +198,7 @@ type ClientErrorCode =
  | "TooManyLookupRedirects"
  | "TooManyPartitions"
  | "TransactionHasFailedOperation"
+ | "TransactionOutcomeUnknown"
  | "Unsupported";
 type ServerErrorName =
 "AuthenticationError"

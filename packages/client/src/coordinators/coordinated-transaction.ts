@@ -42,6 +42,8 @@ export class CoordinatedTransaction implements Transaction {
   mayHaveDuplicates = false;
   /** Set under `explore`, once the application has this object. */
   observer: CallObserver | undefined;
+  /** Whether it has had a send or an acknowledgement. */
+  hasOperations = false;
   /** The number of its latest operation among those of all the client's transactions. */
   lastUse = 0;
   /** The monotonic time at which an operation last began or ended. */
@@ -127,10 +129,24 @@ export class CoordinatedTransaction implements Transaction {
 
   async commit(...surplus: unknown[]): Promise<void> {
     this.#coordinators.warnings.surplus("commit", surplus);
-    if (!this.isOfConsumer) return this.observer?.step("commit", undefined, () => this.commitNow()) ?? this.commitNow();
+    if (!this.isOfConsumer) return this.observer?.step("commit", undefined, () => this.#commit()) ?? this.#commit();
     throw new InvalidConfigurationError(
       "the consumer commits this transaction when its handler returns; remove commit",
     );
+  }
+
+  /** Only the application needs an error of its own for a lost answer. A consumer's input returns unless it has committed. */
+  async #commit(): Promise<void> {
+    let mayHaveCommitted = false;
+    try {
+      await this.commitNow(() => {
+        mayHaveCommitted = true;
+      });
+    } catch (cause) {
+      if (!mayHaveCommitted) throw cause;
+      const detail = `${this} may have committed, because the answer was lost; repeat the work only if that is harmless`;
+      throw new PulsarError("TransactionOutcomeUnknown", detail, { cause });
+    }
   }
 
   /** Waits for the sends and acknowledgements so far. Rejects if one has failed, or if the transaction is not open. */
@@ -140,12 +156,13 @@ export class CoordinatedTransaction implements Transaction {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  async commitNow(): Promise<void> {
+  /** Calls `onUnanswered` if a request to commit was written and got no answer. */
+  async commitNow(onUnanswered?: () => void): Promise<void> {
     this.#throwIfNotOpen();
     this.#state = "COMMITTING";
     await this.#settled();
     const failure = this.#failure;
-    if (failure === undefined) return this.#end("COMMIT");
+    if (failure === undefined) return this.#end("COMMIT", onUnanswered);
     await this.#end("ABORT");
     throw new PulsarError(
       "TransactionHasFailedOperation",
@@ -265,6 +282,7 @@ export class CoordinatedTransaction implements Transaction {
       return Promise.reject(error);
     }
     const done = start();
+    this.hasOperations = true;
     this.#pending.add(done);
     this.#onUsed();
     const settled = (): void => {
@@ -312,10 +330,10 @@ export class CoordinatedTransaction implements Transaction {
     return joined;
   }
 
-  async #end(action: "COMMIT" | "ABORT"): Promise<void> {
+  async #end(action: "COMMIT" | "ABORT", onUnanswered?: () => void): Promise<void> {
     this.#timer.cancel();
     try {
-      await this.#awaited(this.#coordinators.end(this.id, action));
+      await this.#awaited(this.#coordinators.end(this.id, action, onUnanswered));
       this.#state = action === "COMMIT" ? "COMMITTED" : "ABORTED";
       this.#notify(action === "COMMIT" ? "committed" : "aborted");
     } catch (error) {

@@ -32,9 +32,9 @@ export class OpenTransactions {
     this.#context = context;
   }
 
-  /** Whether the application has a transaction, or waits for one. */
+  /** Whether the application has a transaction with operations, or waits for a transaction. */
   get #areInUse(): boolean {
-    return this.#beginning.size + this.#ofApplication().length > 0;
+    return this.#beginning.size + this.#used().length > 0;
   }
 
   /** Begins a transaction, and follows it until it ends. Rejects with `AlreadyClosedError` if the client is closing. */
@@ -59,16 +59,30 @@ export class OpenTransactions {
     await Promise.allSettled([...beginning, ...this.#ofApplication().map(finish)]);
   }
 
-  /** Refuses further transactions, and waits for the current ones. Returns `undefined` if the application has none. */
+  /** Refuses further transactions, and waits for those with operations. Returns `undefined` if there are none. */
   finishLast(wait: TransactionWait): Promise<void> | undefined {
     this.#state = "refusing";
-    return this.#areInUse ? this.whenFinished(wait) : undefined;
+    return this.#areInUse ? this.#whenUsedFinished(wait) : undefined;
   }
 
-  /** Aborts all transactions, except those whose commit has started. Returns the number of the application's. */
+  async #whenUsedFinished(wait: TransactionWait): Promise<void> {
+    if (this.#beginning.size > 0) {
+      await Promise.allSettled(this.#beginning);
+      // Let the application use the transactions that it has just got.
+      await new Promise<void>((resolve) => this.#context.runtime.clock.soon(resolve));
+    }
+    // A transaction can get its first operation during the wait for another one.
+    const awaited = new Set<CoordinatedTransaction>();
+    for (let next = this.#used(); next.length > 0; next = this.#used().filter((used) => !awaited.has(used))) {
+      for (const transaction of next) awaited.add(transaction);
+      await Promise.all(next.map((transaction) => this.#whenFinished(transaction, wait)));
+    }
+  }
+
+  /** Aborts all transactions, except those whose commit has started. Returns how many of the application's it cuts off. */
   abortAll(): number {
     const isOpen = ({ state }: CoordinatedTransaction): boolean => state === "OPEN";
-    const count = this.#beginning.size + this.#ofApplication().filter(isOpen).length;
+    const count = this.#beginning.size + this.#used().filter(isOpen).length;
     this.#state = "aborting";
     this.#hasCutOff ||= count > 0;
     for (const transaction of [...this.#open.keys()].filter(isOpen)) transaction.abortForClose();
@@ -102,6 +116,11 @@ export class OpenTransactions {
       if (leftMs <= 0) return;
       await wait.deadline.wait(transaction.ended, leftMs);
     }
+  }
+
+  /** Returns the application's transactions that have had a send or an acknowledgement. */
+  #used(): CoordinatedTransaction[] {
+    return this.#ofApplication().filter(({ hasOperations }) => hasOperations);
   }
 
   #ofApplication(): CoordinatedTransaction[] {

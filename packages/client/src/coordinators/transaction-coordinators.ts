@@ -82,11 +82,25 @@ export class TransactionCoordinators {
     }));
   }
 
-  async end(id: TransactionId, action: "COMMIT" | "ABORT"): Promise<void> {
-    await this.#request(id.mostSigBits, `ending transaction ${id}`, (requestId) => ({
-      type: CommandType.END_TXN,
-      body: { requestId, ...bits(id), txnAction: TxnAction[action] },
-    }));
+  /** Commits or aborts a transaction. Calls `onUnanswered` for each request that was written and got no answer. */
+  async end(id: TransactionId, action: "COMMIT" | "ABORT", onUnanswered?: () => void): Promise<void> {
+    let requests = 0;
+    const make = (requestId: number): ClientCommand => {
+      requests++;
+      return { type: CommandType.END_TXN, body: { requestId, ...bits(id), txnAction: TxnAction[action] } };
+    };
+    await this.#use(id.mostSigBits, async (connection) => {
+      const earlier = requests;
+      try {
+        await connection.request(`ending transaction ${id}`, make);
+      } catch (error) {
+        const { code, serverError } = toPulsarError(error);
+        // A coordinator forgets a transaction as soon as it has ended.
+        if (action === "ABORT" && earlier > 0 && code === "TransactionNotFound") return;
+        if (requests > earlier && serverError === undefined) onUnanswered?.();
+        throw error;
+      }
+    });
   }
 
   async #coordinators(): Promise<number> {
@@ -100,12 +114,17 @@ export class TransactionCoordinators {
     throw new PulsarError("TransactionCoordinatorNotFound", DISABLED);
   }
 
-  async #request(tcId: number, what: string, make: (requestId: number) => ClientCommand): Promise<Command> {
+  #request(tcId: number, what: string, make: (requestId: number) => ClientCommand): Promise<Command> {
+    return this.#use(tcId, (connection) => connection.request(what, make));
+  }
+
+  /** Calls `ask` with the connection of a coordinator, and again after each retryable error. */
+  #use<T>(tcId: number, ask: (connection: Connection) => Promise<T>): Promise<T> {
     return retrying(this.#context, async () => {
       try {
         const connection = await this.#connected(tcId);
         if (this.areLeft) throw switchedError();
-        return await connection.request(what, make);
+        return await ask(connection);
       } catch (error) {
         throw blamed(this.#movedOr(tcId, toPulsarError(error)));
       }

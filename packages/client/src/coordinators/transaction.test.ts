@@ -240,3 +240,61 @@ describe("a transaction", () => {
     expect(broker.sent).toEqual([]);
   });
 });
+
+describe("the end of a transaction", () => {
+  /** Treats the requests to end a transaction in turn: `drop` ends the connection, and a number is an error. */
+  async function endingWith(...answers) {
+    const f = await start();
+    const transaction = await f.begin(600_000);
+    f.broker.on(CommandType.END_TXN, ({ requestId }, connection) => {
+      const answer = answers.length > 1 ? answers.shift() : answers[0];
+      const error = typeof answer === "number" ? { error: answer, message: "no" } : {};
+      if (answer === "drop") connection.drop();
+      else if (answer !== "silence")
+        connection.send({ type: CommandType.END_TXN_RESPONSE, body: { requestId, ...error } });
+      return true;
+    });
+    const result = async (call) => (await Promise.all([call.catch((error) => error), f.clock.advance(40_000)]))[0];
+    return { ...f, transaction, result };
+  }
+
+  it.each([
+    ["TransactionNotFound", ["drop", ServerError.TransactionNotFound]],
+    ["InvalidTxnStatus", ["drop", ServerError.ServiceNotReady, ServerError.InvalidTxnStatus]],
+    ["ConnectionClosed", ["drop"]],
+    ["Timeout", ["silence"]],
+  ])("is unknown if a commit got no answer, and the last error is %s", async (code, answers) => {
+    const { transaction, result } = await endingWith(...answers);
+    const error = await result(transaction.commit());
+    expect(error).toMatchObject({ code: "TransactionOutcomeUnknown", retryable: false, cause: { code } });
+    expect(transaction.state).toBe("ERROR");
+  });
+
+  it("is a commit if the repeated request is confirmed", async () => {
+    const { transaction, result } = await endingWith("drop", "confirm");
+    expect([await result(transaction.commit()), transaction.state]).toEqual([undefined, "COMMITTED"]);
+  });
+
+  it("keeps the broker's error if each request of a commit got an answer", async () => {
+    const { transaction, result } = await endingWith(ServerError.ServiceNotReady, ServerError.TransactionNotFound);
+    expect(await result(transaction.commit())).toMatchObject({ code: "TransactionNotFound" });
+  });
+
+  it("keeps the error of the connection if the commit was never written", async () => {
+    const { transaction, result, broker, settle } = await endingWith("confirm");
+    await broker.stop();
+    broker.connection.drop();
+    await settle();
+    expect(await result(transaction.commit())).toMatchObject({ code: "ConnectFailed", retryable: true });
+  });
+
+  it.each([
+    [["drop", ServerError.TransactionNotFound], "ABORTED"],
+    [[ServerError.TransactionNotFound], "ERROR"],
+    [["drop", ServerError.InvalidTxnStatus], "ERROR"],
+  ])("after an abort with the answers %j is %s", async (answers, state) => {
+    const { transaction, result } = await endingWith(...answers);
+    const error = await result(transaction.abort());
+    expect([error?.serverError === undefined, transaction.state]).toEqual([state === "ABORTED", state]);
+  });
+});

@@ -4,6 +4,7 @@ import { describe, expect, it, vi } from "vitest";
 import { Deadline } from "../context/deadline.ts";
 import { MessageId } from "../messages/message-id.ts";
 import { openTelemetry } from "../opentelemetry/index.ts";
+import { defineTopic } from "../producing/options/topic-definition.ts";
 import { acks, start } from "../testing/consumer-fixture.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { isSettled, memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";
@@ -287,6 +288,8 @@ describe("a stream of messages to send", () => {
 });
 
 describe("a transaction of the application", () => {
+  const UNBATCHED = defineTopic("results", { batchingEnabled: false });
+
   async function withTransaction() {
     const f = await start();
     coordinateTransactions(f.broker);
@@ -311,8 +314,66 @@ describe("a transaction of the application", () => {
     [{ drain: true, timeoutMs: 100 }, 100, 1],
   ])("is aborted if it stays idle: %j", async (options, ms, warnings) => {
     const f = await withTransaction();
+    await f.client.send(UNBATCHED, "a", { transaction: f.transaction });
     expect([await closedIn(f, ms, f.client.close(options)), f.ends()]).toEqual([{ drained: false }, [TxnAction.ABORT]]);
     expect(f.lines).toEqual(Array(warnings).fill(expect.stringContaining("1 transactions are open")));
+  });
+
+  it.each([
+    [DRAIN, 2000],
+    [{ drain: true, timeoutMs: 100 }, 100],
+  ])("without an operation is aborted, and the drain is complete: %j", async (options, ms) => {
+    const f = await withTransaction();
+    const result = await closedIn(f, ms, f.client.close(options));
+    expect([result, f.ends(), f.lines]).toEqual([{ drained: true }, [TxnAction.ABORT], []]);
+  });
+
+  it("without an operation can still send and commit after a wait for the database", async () => {
+    const f = await withTransaction();
+    const closing = f.client.close(DRAIN);
+    await f.clock.advance(1999);
+    await f.client.send(UNBATCHED, "a", { transaction: f.transaction });
+    await f.transaction.commit();
+    expect([await closedIn(f, 0, closing), f.ends()]).toEqual([{ drained: true }, [TxnAction.COMMIT]]);
+  });
+
+  it("that a timer begins after its commit does not keep the drain until the next tick", async () => {
+    const f = await withTransaction();
+    const closing = f.client.close(DRAIN);
+    await f.clock.advance(1900);
+    await f.transaction.commit();
+    await f.client.newTransaction();
+    expect([await closedIn(f, 0, closing), f.ends()]).toEqual([{ drained: true }, [TxnAction.COMMIT, TxnAction.ABORT]]);
+  });
+
+  it("that follows a commit during the drain is awaited if it is used at once", async () => {
+    const f = await withTransaction();
+    const closing = f.client.close(DRAIN);
+    await f.clock.advance(1900);
+    await f.transaction.commit();
+    const transaction = await f.client.newTransaction();
+    await f.client.send(UNBATCHED, "a", { transaction });
+    await f.clock.advance(1000);
+    await transaction.commit();
+    expect([await closedIn(f, 0, closing), f.ends()]).toEqual([
+      { drained: true },
+      [TxnAction.COMMIT, TxnAction.COMMIT],
+    ]);
+  });
+
+  it("that gets its first operation while the drain waits for its last ones is awaited too", async () => {
+    const f = await withTransaction();
+    const closing = f.client.close(DRAIN);
+    await f.clock.advance(100);
+    const [first, second] = [await f.client.newTransaction(), await f.client.newTransaction()];
+    await f.client.send(UNBATCHED, "a", { transaction: first });
+    await f.transaction.commit();
+    await f.clock.advance(100);
+    await f.client.send(UNBATCHED, "b", { transaction: second });
+    await first.commit();
+    await f.clock.advance(1000);
+    await second.commit();
+    expect(await closedIn(f, 0, closing)).toEqual({ drained: true });
   });
 
   it("is aborted at once if a close follows the drain", async () => {
@@ -353,6 +414,10 @@ describe("a transaction of the application", () => {
     await f.clock.advance(100);
     const last = await f.client.newTransaction();
     confirmLastSend(f);
+    const sent = f.client.send(UNBATCHED, "b", { transaction: last });
+    await f.clock.advance(10);
+    confirmLastSend(f);
+    await sent;
     await f.clock.advance(100);
     expect(await outcome(f.client.newTransaction())).toBe("AlreadyClosed");
     void outcome(producer.send("never stored"));

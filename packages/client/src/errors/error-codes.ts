@@ -151,6 +151,13 @@ export type ClientErrorCode =
    */
   | "TransactionHasFailedOperation"
   /**
+   * The answer to a commit was lost, so the transaction may have committed. The cluster cannot tell afterwards.
+   * @retry no
+   * @remedy Repeat the work only if that is harmless: acknowledge the input in the transaction, or give the work an id that
+   * consumers check. `cause` has the last error.
+   */
+  | "TransactionOutcomeUnknown"
+  /**
    * This platform or this client lacks the feature, such as TCP in a browser.
    * @retry no
    * @remedy Use the alternative that the error names.

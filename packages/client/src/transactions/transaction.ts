@@ -27,7 +27,7 @@ export interface Transaction extends AsyncDisposable {
   /**
    * Waits for all sends and acknowledgements in the transaction, then commits it, so that they take effect. If one of
    * them has failed, the transaction is aborted and `commit` rejects with code `TransactionHasFailedOperation`. Rejects
-   * with `InvalidTxnStatus` if the transaction is not open.
+   * with `InvalidTxnStatus` if the transaction is not open, and with `TransactionOutcomeUnknown` if it may have committed.
    */
   commit(): Promise<void>;
   /**
