@@ -193,6 +193,26 @@ describe("an idle producer of client.send", () => {
     expect(await publishers("orders")).toBe(1);
   });
 
+  it("registers at once with producerIdleTimeoutMs: 0, so that its topic does not become inactive", async () => {
+    const { client, unload, done, publishers } = await start(0, {}, { producerIdleTimeoutMs: 0 });
+    await done(client.send(plain, "a"));
+    await unload();
+    expect(await publishers("orders")).toBe(1);
+  });
+
+  it("rests on a scalable topic, and registers all its segments for the next message", async () => {
+    const { t, client, done } = await start();
+    const registrations = t.cluster.faults.commands.delay("PRODUCER", 0);
+    await t.admin.request("PUT", "/admin/v2/scalable/public/default/orders?numInitialSegments=2");
+    const send = (key) => done(client.send("topic://public/default/orders", "a", { key }));
+    await send("b");
+    t.cluster.faults.broker(0).disconnectClients();
+    await t.time.advance(5000);
+    expect(registrations.hits).toBe(2);
+    await send("b");
+    expect(registrations.hits).toBe(4);
+  });
+
   it("keeps the order of messages, whenever they meet the loss", async () => {
     const { t, client, done } = await start(0, { brokerDeduplicationEnabled: true });
     await t.admin.subscriptions.create("orders", "s", "earliest");
@@ -277,7 +297,7 @@ describe("an idle producer of client.send", () => {
 });
 
 it("an idle producer of dead letters leaves a deleted topic alone until the next letter", async () => {
-  const { t, client, place, topics } = await start();
+  const { t, client, place, topics } = await start(0, {}, { producerIdleTimeoutMs: 0 });
   const deadLetterPolicy = { maxRedeliverCount: 1 };
   const consumer = await client.subscribe({ topic: orders, subscription: "billing", type: "Shared", deadLetterPolicy });
   void consumer.run(() => Promise.reject(new FinalError("declined")));

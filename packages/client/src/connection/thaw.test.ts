@@ -1,8 +1,11 @@
 import { CommandType } from "@pulsewire/protocol";
+import { lastValueFrom, of } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { FullClient } from "../client.ts";
+import { stringSchema } from "../index.ts";
+import { sendTo } from "../rxjs/send-to.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
-import { isSettled, memoryRuntime } from "../testing/fixture.ts";
+import { isSettled, memoryRuntime, outcome } from "../testing/fixture.ts";
 
 const TWO_INTERVALS_MS = 60_000;
 
@@ -43,6 +46,42 @@ describe("after a freeze of two keep-alive intervals", () => {
     expect(await endsAtOnce(producer.send("after"))).toBe(true);
     expect(broker.sent.flatMap(({ texts }) => texts)).toEqual(["before", "after"]);
     expect(warnings).toEqual([]);
+  });
+
+  it.each([
+    ["a send", (_, producer) => producer.send("after")],
+    ["client.send", (client) => client.send("t", "after")],
+    ["a send with its own schema", (_, producer) => producer.send({ value: "after", schema: stringSchema() })],
+    ["sendTo", (_, producer) => lastValueFrom(of("a", "after").pipe(sendTo(producer, { maxInFlight: 1 })))],
+  ])("a close waits for the new connection of %s", async (_, send) => {
+    const { clock, broker, client, freeze, endsAtOnce } = await start();
+    const producer = await client.createProducer(UNBATCHED);
+    await endsAtOnce(client.send("t", "before"));
+    freeze(TWO_INTERVALS_MS);
+    broker.on(CommandType.GET_OR_CREATE_SCHEMA, ({ requestId }, connection) => {
+      const body = { requestId, schemaVersion: new Uint8Array(8) };
+      connection.send({ type: CommandType.GET_OR_CREATE_SCHEMA_RESPONSE, body });
+      return true;
+    });
+    const sent = outcome(send(client, producer));
+    await Promise.all([client.close(), clock.advance(1000)]);
+    expect(await sent).toBe("resolved");
+    expect(broker.sent.at(-1).texts).toEqual(["after"]);
+  });
+
+  it("a close gives up on the new connection after 3 s, although attempts have failed", async () => {
+    const { clock, broker, client, freeze } = await start();
+    const producer = await client.createProducer(UNBATCHED);
+    freeze(TWO_INTERVALS_MS);
+    broker.on(CommandType.CONNECT, (_, connection) => connection.drop() ?? true);
+    const sent = outcome(producer.send("after"));
+    await clock.advance(500);
+    expect(producer.isConnected).toBe(false);
+    const closing = producer.close();
+    await clock.advance(2999);
+    expect(await isSettled(closing)).toBe(false);
+    await clock.advance(1);
+    expect(await sent).toBe("AlreadyClosed");
   });
 
   it("a ping that has waited in the socket does not save the connection", async () => {

@@ -1,0 +1,145 @@
+import { defineTopic, jsonSchema, stringSchema } from "@pulsewire/client";
+import { sendTo } from "@pulsewire/client/rxjs";
+import { lastValueFrom, of } from "rxjs";
+import { describe, expect, it } from "vitest";
+import { incompatible, outcome, PLACES, start } from "../producing/waiting-places.ts";
+import { Order } from "../service-fixture.ts";
+
+const DRAIN = { drain: true, timeoutMs: 60_000 };
+const notes = defineTopic("notes", { schema: stringSchema() });
+
+/** Receives a message, which keeps a drain busy. Returns the function that finishes it. */
+async function keepBusy({ t, client, done }) {
+  const consumer = await done(client.subscribe({ topic: "jobs", subscription: "s" }));
+  const [message] = await done(Promise.all([consumer.receive(), t.client.send("jobs", "a")]));
+  return () => void consumer.acknowledge(message);
+}
+
+/** Returns a client whose producer of `notes` rests. The key `k` belongs to `partition`. */
+async function startResting() {
+  const s = await start();
+  await s.t.admin.topics.createPartitioned("notes", 3);
+  const { partition } = await s.done(s.client.send(notes, "a", { key: "k" }));
+  await Promise.all([s.t.admin.namespaces.unload("public/default"), s.t.time.advance(5000)]);
+  return { ...s, partition: `notes-partition-${partition}` };
+}
+
+describe("drained", () => {
+  const places = Object.keys(PLACES).filter((place) => place !== "memory" && place !== "its transaction");
+
+  it.each(places)("is false if a message times out while it waits for %s", async (place) => {
+    const { t, client, done } = await start();
+    const { producer, message = "a" } = await done(PLACES[place](t, client, { sendTimeoutMs: 500 }));
+    const results = Promise.all([outcome(producer.send(message)), client.close(DRAIN)]);
+    await t.time.advance(59_000);
+    expect(await results).toEqual(["Timeout", { drained: false }]);
+  });
+
+  it("is false if a message times out while its producer wakes", async () => {
+    const { t, client } = await startResting();
+    t.cluster.faults.commands.hold("PRODUCER");
+    const results = Promise.all([outcome(client.send(notes, "b")), client.close(DRAIN)]);
+    await t.time.advance(59_000);
+    expect(await results).toEqual(["Timeout", { drained: false }]);
+  });
+
+  it.each([
+    ["before", true],
+    ["during", false],
+  ])("after a timeout %s the drain's wait for other work is %s", async (when, drained) => {
+    const s = await start();
+    const finish = await keepBusy(s);
+    const producer = await s.done(s.client.createProducer({ topic: "orders", sendTimeoutMs: 500 }));
+    s.t.cluster.faults.holdReceipt({ topic: "orders" });
+    void outcome(producer.send("a"));
+    if (when === "before") await s.t.time.advance(1000);
+    const closing = s.client.close(DRAIN);
+    await s.t.time.advance(1000);
+    finish();
+    expect(await s.done(closing)).toEqual({ drained });
+  });
+
+  it.each([
+    ["a send", (producer) => producer.send("b")],
+    ["sendTo", (producer) => lastValueFrom(of("b").pipe(sendTo(producer)))],
+  ])("is false if %s waits for memory in vain", async (_, send) => {
+    const s = await start({ memoryLimitBytes: 1 });
+    const finish = await keepBusy(s);
+    const options = { topic: "orders", sendTimeoutMs: 500, queueFullGraceMs: 1000 };
+    const producer = await s.done(s.client.createProducer(options));
+    const receipt = s.t.cluster.faults.holdReceipt({ topic: "other" });
+    void s.client.send("other", "a");
+    await s.t.time.advance(100);
+    const results = Promise.all([outcome(send(producer)), s.client.close(DRAIN)]);
+    await s.t.time.advance(600);
+    receipt.release();
+    finish();
+    expect(await s.done(results)).toEqual([expect.not.stringMatching("resolved"), { drained: false }]);
+  });
+
+  it("is false if the end of the drain cuts off a first send", async () => {
+    const { t, client, done } = await start();
+    await done(client.send(notes, "a"));
+    const receipt = t.cluster.faults.holdReceipt();
+    void client.send(notes, "b");
+    const closing = client.close(DRAIN);
+    await t.time.advance(100);
+    t.cluster.faults.commands.hold("PRODUCER");
+    const sent = outcome(client.send("other", "late"));
+    receipt.release();
+    await t.time.advance(5000);
+    expect([await sent, await closing]).toEqual([expect.not.stringMatching("resolved"), { drained: false }]);
+  });
+
+  it("stays true if the broker refuses the schema of a message", async () => {
+    const { client, done } = await start();
+    const producer = await done(client.createProducer({ topic: "orders", schema: jsonSchema(Order) }));
+    const results = Promise.all([outcome(producer.send(incompatible)), client.close(DRAIN)]);
+    expect(await done(results)).toEqual(["IncompatibleSchema", { drained: true }]);
+  });
+
+  it("stays true if a message is too large for its lazily started partition", async () => {
+    const { t, client, done } = await start({}, { maxMessageSize: 1000 });
+    await t.admin.topics.createPartitioned("orders", 2);
+    const options = { topic: "orders", lazyStartPartitionedProducers: true, messageRouter: () => 1 };
+    const producer = await done(client.createProducer(options));
+    const results = Promise.all([outcome(producer.send(new Uint8Array(2000))), client.close(DRAIN)]);
+    expect(await done(results)).toEqual(["MessageTooBig", { drained: true }]);
+  });
+
+  it("stays true if the broker refuses a message while the drain waits for other work", async () => {
+    const s = await start();
+    const finish = await keepBusy(s);
+    const closing = s.client.close(DRAIN);
+    s.t.cluster.faults.failNextSend({ topic: "notes", error: "NotAllowedError" });
+    const [code] = await Promise.all([outcome(s.client.send(notes, "a")), s.t.time.advance(100)]);
+    finish();
+    expect([code, await s.done(closing)]).toEqual(["NotAllowedError", { drained: true }]);
+  });
+});
+
+describe("a close without drain", () => {
+  it.each([
+    [2900, "resolved"],
+    [3100, "AlreadyClosed"],
+  ])("gives a waking partition 3 s: after %d ms, %s", async (ms, code) => {
+    const { t, client, partition, done } = await startResting();
+    const waking = t.cluster.faults.commands.hold("PRODUCER", { topic: partition });
+    const sent = outcome(client.send(notes, "b", { key: "k" }));
+    await t.time.advance(50);
+    expect(client.health().ready).toBe(true);
+    void client.close();
+    await t.time.advance(ms);
+    waking.release();
+    expect(await done(sent)).toBe(code);
+  });
+
+  it("does not wait for a waking partition without a message", async () => {
+    const { t, client, partition } = await startResting();
+    const other = partition.endsWith("0") ? "notes-partition-1" : "notes-partition-0";
+    t.cluster.faults.commands.hold("PRODUCER", { topic: other });
+    const results = Promise.all([outcome(client.send(notes, "b", { key: "k" })), outcome(client.close())]);
+    await t.time.advance(100);
+    expect(await results).toEqual(["resolved", "resolved"]);
+  });
+});

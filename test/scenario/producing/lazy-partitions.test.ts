@@ -1,0 +1,88 @@
+import { describe, expect, it } from "vitest";
+import { range } from "../service-fixture.ts";
+import { LAZY, outcome, PLACES, start } from "./waiting-places.ts";
+
+async function withLazyPartition(options = {}, clientOptions = {}, settings = {}) {
+  const s = await start(clientOptions, settings);
+  await s.t.admin.topics.createPartitioned("orders", 2);
+  await s.t.admin.subscriptions.create("orders", "s", "earliest");
+  const producer = await s.done(s.client.createProducer({ ...LAZY, ...options }));
+  const stored = async () => (await s.t.messages("orders")).map((message) => message.text());
+  return { ...s, producer, stored, opening: s.t.cluster.faults.commands.hold("PRODUCER") };
+}
+
+describe("a lazily started partition, while it opens,", () => {
+  it.each([
+    ["ProducerQueueIsFull", { maxPendingMessages: 2 }, {}],
+    ["MemoryBufferIsFull", {}, { memoryLimitBytes: 2 }],
+  ])("refuses the messages beyond its limit with %s", async (code, options, clientOptions) => {
+    const { producer, opening, done, stored } = await withLazyPartition(options, clientOptions);
+    const [a, b, c] = ["a", "b", "c"].map((text) => outcome(producer.send(text)));
+    expect([await c, producer.stats().pendingMessages]).toEqual([code, 2]);
+    opening.release();
+    await done(Promise.all([a, b]));
+    expect(await stored()).toEqual(["a", "b"]);
+  });
+
+  it("lets the messages beyond its limit wait in order with blockIfQueueFull", async () => {
+    const options = { maxPendingMessages: 2, blockIfQueueFull: true };
+    const { t, producer, opening, done, stored } = await withLazyPartition(options, {}, { maxMessageSize: 1000 });
+    const texts = ["a".repeat(2000), "b", "c", "d", "e"];
+    const sent = Promise.all(texts.map((text) => outcome(producer.send(text))));
+    await t.time.advance(100);
+    expect(producer.stats().pendingMessages).toBe(2);
+    opening.release();
+    expect((await done(sent))[0]).toBe("MessageTooBig");
+    expect(await stored()).toEqual(texts.slice(1));
+  });
+
+  it("frees the room of messages that time out", async () => {
+    const options = { maxPendingMessages: 1, sendTimeoutMs: 500 };
+    const { t, producer, opening, done, stored } = await withLazyPartition(options, { memoryLimitBytes: 1 });
+    const sent = outcome(producer.send("a"));
+    await t.time.advance(500);
+    expect(await sent).toBe("Timeout");
+    opening.release();
+    await done(producer.send("b"));
+    expect(await stored()).toEqual(["b"]);
+  });
+
+  it("keeps the bytes that a message had at its call", async () => {
+    const { producer, opening, done, stored } = await withLazyPartition();
+    const bytes = new TextEncoder().encode("a");
+    const sent = producer.send(bytes);
+    bytes.fill(0);
+    opening.release();
+    await done(sent);
+    expect(await stored()).toEqual(["a"]);
+  });
+
+  it("numbers its messages above those that the topic has for its name", async () => {
+    const options = { producerName: "checkout" };
+    const s = await withLazyPartition(options, {}, { brokerDeduplicationEnabled: true });
+    s.opening.release();
+    await s.done(s.producer.send("a").then(() => s.producer.close()));
+    const next = await s.done(s.client.createProducer({ ...LAZY, ...options }));
+    await s.done(next.send("b"));
+    expect(await s.stored()).toEqual(["a", "b"]);
+  });
+
+  it.each([
+    [2900, "resolved"],
+    [3100, "AlreadyClosed"],
+  ])("gets 3 s from a close: after %d ms, %s", async (ms, code) => {
+    const { t, producer, opening, done } = await withLazyPartition();
+    const sent = outcome(producer.send("a"));
+    void producer.close();
+    await t.time.advance(ms);
+    opening.release();
+    expect(await done(sent)).toBe(code);
+  });
+});
+
+it("a segment counts the memory of its messages while it opens", async () => {
+  const { t, client, done } = await start({ memoryLimitBytes: 2 });
+  const { producer, message } = await done(PLACES["its segment"](t, client, {}));
+  const sent = range(3).map(() => outcome(producer.send(message)));
+  expect(await sent[2]).toBe("MemoryBufferIsFull");
+});
