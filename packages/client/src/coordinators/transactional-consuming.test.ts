@@ -116,6 +116,25 @@ describe("a handler with a transaction", () => {
     expect([f.broker.of(CommandType.NEW_TXN).length, commits(f), acks(f)]).toEqual([2, 0, []]);
   });
 
+  it("goes on after lost answers to its trial abort and to a commit, and leaves the message to the broker", async () => {
+    const f = await coordinated({ type: "Shared" });
+    const ended = new Set();
+    f.broker.on(CommandType.END_TXN, ({ requestId, txnidLeastBits }, connection) => {
+      const body = { requestId, error: ServerError.TransactionNotFound, message: "unknown" };
+      if (ended.has(txnidLeastBits)) connection.send({ type: CommandType.END_TXN_RESPONSE, body });
+      else connection.drop();
+      ended.add(txnidLeastBits);
+      return true;
+    });
+    const events = [];
+    const onError = (error) => void events.push(error.code);
+    f.consumer.run(() => void events.push("handled"), { transaction: true, onError }).catch(() => events.push("ended"));
+    await f.clock.advance(1000);
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.clock.advance(5000);
+    expect(events).toEqual(["handled", "TransactionNotFound"]);
+  });
+
   it("commits nothing if a Shared broker has taken its message back", async () => {
     const f = await coordinated({ type: "Shared" });
     const gate = deferred<void>();

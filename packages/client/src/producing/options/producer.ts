@@ -49,8 +49,8 @@ export interface Producer<T = Uint8Array> extends AsyncDisposable {
     options?: (SendOptions & object) | CallbackArgument,
   ): Promise<MessageId>;
   /**
-   * Sends open batches and resolves once all earlier messages are stored. Rejects with the first error if any of them
-   * fails.
+   * Sends open batches, and waits for the messages that are pending at the call. Resolves if the broker has stored them
+   * all, and otherwise rejects with their first error.
    */
   flush(): Promise<void>;
   /**
