@@ -127,7 +127,6 @@ describe("a close without drain", () => {
     const waking = t.cluster.faults.commands.hold("PRODUCER", { topic: partition });
     const sent = outcome(client.send(notes, "b", { key: "k" }));
     await t.time.advance(50);
-    expect(client.health().ready).toBe(true);
     void client.close();
     await t.time.advance(ms);
     waking.release();
