@@ -50,6 +50,23 @@ describe("the control API", () => {
     expect((await request("GET", "/messages?topic=orders")).body).toMatchObject([{ value: "a" }, { value: "b" }]);
   });
 
+  it("gives a new consumer no earlier messages after a reset, although one was closed during an outage", async () => {
+    const { cluster, request } = await controlled();
+    await using _ = cluster;
+    const { serviceUrl } = cluster;
+    const options = { topic: "orders", subscription: "s", type: "Shared" } as const;
+    const earlier = new PulsarClient({ serviceUrl });
+    await earlier.subscribe(options);
+    await cluster.faults.broker(0).kill();
+    await earlier.close();
+    await request("POST", "/reset");
+    await using client = new PulsarClient({ serviceUrl });
+    await client.send("orders", "old");
+    const consumer = await client.subscribe(options);
+    await client.send("orders", "new");
+    expect((await consumer.receive()).text()).toBe("new");
+  });
+
   it("takes, restores, downloads and deletes snapshots", async () => {
     const { cluster, request } = await controlled();
     await using _ = cluster;

@@ -140,3 +140,33 @@ it("forgets a consumer that has not returned from an earlier restore for two min
   await t.time.advance(121_000);
   await expectStartAtEnd(t);
 });
+
+const EARLIER = { ...WORKER, consumerName: "earlier" } as const;
+
+it.each<[string, (t: TestCluster) => Promise<unknown>]>([
+  ["during an outage", (t) => t.cluster.faults.broker(0).kill()],
+  ["just after an earlier restore", (t) => t.cluster.restore()],
+])("starts new consumers at the end after another one was closed %s", async (_, disconnect) => {
+  await using t = await start();
+  const earlier = slowClient(t);
+  await earlier.subscribe(EARLIER);
+  await disconnect(t);
+  await earlier.close();
+  for (let test = 0; test < 2; test++) {
+    await using client = t.createClient();
+    await expectStartAtEnd(t, client);
+  }
+});
+
+it("keeps a message for a new peer in each test whose restore disconnects a consumer", async () => {
+  await using t = await start();
+  await slowClient(t).subscribe(EARLIER);
+  for (const text of ["a", "b"]) {
+    await t.cluster.restore();
+    await send(t, "t", text);
+    await using peer = t.createClient();
+    const message = await (await peer.subscribe(WORKER)).receive();
+    expect(message.text()).toBe(text);
+    await t.time.advance(8000);
+  }
+});

@@ -28,12 +28,16 @@ interface OpenConsumer {
   readonly key: string;
   readonly identity: string;
   state: { kind: "connected" } | { kind: "disconnected" } | { kind: "restored"; sinceMs: number };
+  /** Whether it was connected when the latest restore began. */
+  wasConnected: boolean;
 }
 
 /**
  * The consumers that clients have not closed, whether they are connected or not. They outlast a restore of the cluster,
  * which can remove their subscriptions: restore -> a producer sends -> the consumer or a new peer creates the subscription
  * at the end. Such a subscription starts at the restore instead, so the restore need not wait for any client.
+ *
+ * A consumer that was already away may be gone for good, so it gives that start only to itself, and to no new peer.
  */
 export class OpenConsumers {
   /** The oldest comes first. */
@@ -54,7 +58,7 @@ export class OpenConsumers {
     this.#closedBeforeRestore.delete(identity);
     const earlier = this.#find(key, (peer) => peer.identity === identity && peer.state.kind !== "connected");
     if (earlier !== undefined) this.#forget(earlier);
-    const open: OpenConsumer = { key, identity, state: { kind: "connected" } };
+    const open: OpenConsumer = { key, identity, state: { kind: "connected" }, wasConnected: false };
     this.#all.add(open);
     this.#bySubscription.set(key, (this.#bySubscription.get(key) ?? new Set<OpenConsumer>()).add(open));
     this.#byConsumer.set(connected.consumer, open);
@@ -83,8 +87,9 @@ export class OpenConsumers {
     if (open?.state.kind === "connected") open.state = { kind: "disconnected" };
   }
 
-  /** Notes the consumers that may be subscribing again. Call it before the restore ends the `connections`. */
+  /** Notes the consumers that are connected or may be subscribing again. Call it before the restore ends the `connections`. */
   onRestoring(connections: readonly object[], nowMs: number): void {
+    for (const open of this.#all) open.wasConnected = open.state.kind === "connected";
     const recent = connections.flatMap((connection) => [...(this.#closedByConnection.get(connection) ?? [])]);
     for (const [identity, closedMs] of [...this.#closedBeforeRestore, ...recent]) {
       if (nowMs - closedMs <= RESUBSCRIBE_MS_MAX) this.#closedBeforeRestore.set(identity, closedMs);
@@ -101,11 +106,14 @@ export class OpenConsumers {
     }
   }
 
-  /** Returns the first position after the restore, if a consumer of the subscription has yet to return from it. */
+  /** Returns the first position after the restore, if this consumer or a peer that the restore has disconnected has yet to return. */
   restoredAt(names: ConsumerNames): Position | undefined {
     if (this.#restoredAt === undefined) return undefined;
-    if (this.#closedBeforeRestore.has(identityOf(names))) return this.#restoredAt;
-    return this.#find(keyOf(names), ({ state }) => state.kind === "restored") && this.#restoredAt;
+    const identity = identityOf(names);
+    if (this.#closedBeforeRestore.has(identity)) return this.#restoredAt;
+    const isExpected = (open: OpenConsumer): boolean =>
+      open.state.kind === "restored" && (open.wasConnected || open.identity === identity);
+    return this.#find(keyOf(names), isExpected) && this.#restoredAt;
   }
 
   #find(key: string, matches: (open: OpenConsumer) => boolean): OpenConsumer | undefined {
