@@ -37,6 +37,8 @@ const SUBSCRIPTION_BYTES = 4 * 1024;
 
 /** The number of records, subscriptions and messages between two checks of the heap. */
 const CHECK_INTERVAL = 8;
+/** The number of records, subscriptions and messages before the first check, so that a small seed is never stopped. */
+const UNCHECKED_STEPS = 2000;
 
 const HEAP_ADVICE = "raise Node's --max-old-space-size, or seed less";
 
@@ -157,7 +159,8 @@ export class Seeder {
 
   /** Counts a record, a subscription or a message. Throws if the heap is full. */
   #step(): void {
-    if (++this.#steps % CHECK_INTERVAL === 0 && this.#heapLeftBytes(0) <= 0) throw new HeapFull(this.#options);
+    if (++this.#steps <= UNCHECKED_STEPS) return;
+    if (this.#steps % CHECK_INTERVAL === 0 && this.#heapLeftBytes(0) <= 0) throw new HeapFull(this.#options);
   }
 
   async #apply(record: SeedRecord): Promise<void> {
