@@ -1,6 +1,6 @@
 import { CommandType } from "@pulsewire/protocol";
-import { lastValueFrom, take, toArray } from "rxjs";
-import { describe, expect, it } from "vitest";
+import { firstValueFrom, lastValueFrom, take, toArray } from "rxjs";
+import { describe, expect, it, vi } from "vitest";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import { consumerOf, deliver, fixture, open, permits } from "../testing/rxjs-fixture.ts";
 import { type Delivery, messages$ } from "./index.ts";
@@ -13,6 +13,24 @@ describe("messages$", () => {
     await fixture.settle();
     await consumer.close();
     expect((await all).map((d) => d.message.text())).toEqual(["a", "b", "c"]);
+  });
+
+  it("accepts an automocked client and consumer", async () => {
+    const consumer = vi.mockObject(await consumerOf());
+    consumer.receive.mockResolvedValueOnce({ value: "a" }).mockReturnValue(new Promise(() => undefined));
+    const client = vi.mockObject(fixture.client);
+    client.subscribe.mockResolvedValue(consumer);
+    const { message } = await firstValueFrom(messages$(client, { topic: "t", subscription: "s" }));
+    expect(message.value).toBe("a");
+  });
+
+  it("completes if its client closes while it subscribes, and fails if the client was closed before", async () => {
+    await open();
+    const stream = messages$(fixture.client, { topic: "t", subscription: "s" }).pipe(toArray());
+    const early = lastValueFrom(stream);
+    await fixture.client.close();
+    expect(await early).toEqual([]);
+    await expect(lastValueFrom(stream)).rejects.toMatchObject({ code: "AlreadyClosed" });
   });
 
   it("emits at most maxInFlight unsettled deliveries, so that a slow subscriber fills the queue", async () => {

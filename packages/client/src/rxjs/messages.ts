@@ -77,7 +77,8 @@ export function messages$<T>(
     const maxInFlight = inFlightOf(rest[0] as MessagesOptions | undefined);
     const client = source as unknown as {
       warnings?: Warnings;
-      health(): ClientHealth;
+      /** A mock can lack this method, or return nothing. */
+      health?(): ClientHealth | undefined;
       subscribe(options: unknown, link?: StreamLink): Promise<Source<T>>;
     };
     const isReal = isOwnClient(source);
@@ -95,7 +96,7 @@ export function messages$<T>(
     };
     return new Observable((subscriber) => {
       // A stream that starts on a closed client has to fail, because `repeat` would otherwise never end.
-      const wasOpen = isReal && client.health().state === "open";
+      const wasOpen = isReal && client.health?.()?.state === "open";
       const openOrComplete = (link: StreamLink): Promise<Source<T>> =>
         open(link).catch((error: unknown) => {
           if (wasOpen && error instanceof AlreadyClosedError) subscriber.complete();
