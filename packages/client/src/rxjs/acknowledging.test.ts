@@ -1,5 +1,5 @@
 import { CommandType } from "@pulsewire/protocol";
-import { lastValueFrom, NEVER, retry, share, take, toArray } from "rxjs";
+import { lastValueFrom, NEVER, retry, Subject, share, take, toArray } from "rxjs";
 import { describe, expect, it, vi } from "vitest";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
@@ -67,6 +67,33 @@ describe("acknowledging()", () => {
     deliver(["bad", "good"]);
     await fixture.settle();
     expect(acknowledged()).toEqual([1]);
+  });
+
+  it("emits a Redux-like store that the function resolves with, and acknowledges the message", async () => {
+    const consumer = await consumerOf({ acknowledgmentGroupTimeMs: 0 });
+    const store = { getState: () => 0, dispatch: vi.fn(), subscribe: vi.fn(), "@@observable": () => NEVER };
+    const out: unknown[] = [];
+    messages$(consumer)
+      .pipe(acknowledging(async () => store))
+      .subscribe((value) => out.push(value));
+    deliver(["a", "b"]);
+    await fixture.settle();
+    expect(out).toEqual([store, store]);
+    expect(acknowledged()).toEqual([0, 1]);
+  });
+
+  it("waits for an observable of RxJS that the function resolves with, even if it has a state", async () => {
+    const consumer = await consumerOf({ acknowledgmentGroupTimeMs: 0 });
+    const work = Object.assign(new Subject(), { getState: () => 0 });
+    messages$(consumer)
+      .pipe(acknowledging(async () => work))
+      .subscribe();
+    deliver(["a"]);
+    await fixture.settle();
+    expect(acknowledged()).toEqual([]);
+    work.complete();
+    await fixture.settle();
+    expect(acknowledged()).toEqual([0]);
   });
 
   it("treats a plain value from the function as a failure", async () => {

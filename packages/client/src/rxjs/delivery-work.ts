@@ -105,7 +105,7 @@ export class DeliveryWork<Out, T> {
       const result = this.#processing.project(delivery.message, delivery);
       const isPromise = isThenable(result);
       let out: unknown = isPromise ? await result : undefined;
-      if (isObservable(out) || foreignObservable(out) !== undefined) {
+      if (isMoreWork(out)) {
         const values: Out[] = [];
         if (!(await this.#observe(attempt, delivery, out as Observable<Out>, (value) => values.push(value)))) return;
         out = from(values);
@@ -178,6 +178,12 @@ export class DeliveryWork<Out, T> {
       subscription.add(observing);
     });
   }
+}
+
+/** Returns whether a promise has resolved with an observable. A store of Redux has that protocol too, but never completes. */
+function isMoreWork(value: unknown): boolean {
+  if (isObservable(value)) return true;
+  return foreignObservable(value) !== undefined && typeof Reflect.get(value as object, "getState") !== "function";
 }
 
 function notADelivery(value: unknown): InvalidConfigurationError {
