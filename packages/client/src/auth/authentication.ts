@@ -1,5 +1,6 @@
 import { type ClientRuntime, isThenable } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, TimeoutError } from "../errors/errors.ts";
+import { withFetch } from "../kit/abortable-requests.ts";
 import { Waits } from "../kit/waits.ts";
 import { checkSecretOptions, describe, describeSecret } from "../options/check-options.ts";
 
@@ -96,26 +97,38 @@ export interface BoundAuthentication {
 /** Default time limit in ms for an authentication to return credentials. */
 const CREDENTIALS_MS_MAX = 10_000;
 
+/** For each authentication, the runtime of the client of each call that is waiting for its credentials. */
+const askersOf = new WeakMap<Authentication, ClientRuntime[]>();
+
 /**
  * Binds an authentication to the client's runtime. Waiting for credentials ends after `timeoutMs`, or when `waits`
  * ends.
  */
 export function bindAuthentication(
   authentication: Authentication | undefined,
-  runtime: ClientRuntime,
-  waits: Waits = new Waits(runtime.clock),
+  own: ClientRuntime,
+  waits: Waits = new Waits(own.clock),
   timeoutMs: number = CREDENTIALS_MS_MAX,
 ): BoundAuthentication | undefined {
   if (authentication === undefined) return undefined;
   const { methodName } = authentication;
+  const askers = askersOf.get(authentication) ?? [];
+  askersOf.set(authentication, askers);
+  // A closed client refuses requests, but the authentication can have kept its runtime for later clients. The client that
+  // now waits for credentials then sends the request, and aborts it when it closes itself.
+  const sender = (): ClientRuntime => (waits.ended === undefined ? own : (askers.at(-1) ?? own));
+  const runtime = withFetch(own, (request, options) => sender().network.fetch(request, options));
   const late = (): PulsarError =>
     new TimeoutError(`the authentication (${methodName}) returned no credentials within ${timeoutMs} ms`);
   const ask = async <T>(give: () => T | Promise<T>): Promise<T> => {
+    askers.push(own);
     try {
       const given = give();
       return isThenable(given) ? await waits.bounded(given, timeoutMs, late) : given;
     } catch (error) {
       throw error instanceof PulsarError ? error : new CredentialsError(methodName, error);
+    } finally {
+      askers.splice(askers.indexOf(own), 1);
     }
   };
   return {

@@ -1,5 +1,6 @@
-import { deferred, type Logger, type ManualClock } from "@pulsewire/runtime";
+import { type ClientRuntime, deferred, type Logger, type ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
+import type { Authentication } from "../auth/authentication.ts";
 import { oauth2Authentication } from "../auth/oauth2-authentication.ts";
 import { FullClient } from "../client.ts";
 import type { PulsarClientOptions } from "../core/client-options.ts";
@@ -103,5 +104,46 @@ describe("closing a client", () => {
     isSilent = false;
     await first.close();
     expect([await Promise.all(calls), warnings]).toEqual([["AlreadyClosed", "resolved"], []]);
+  });
+});
+
+describe("an authentication that keeps its first runtime", () => {
+  /** Asks a second web service if the first one fails. */
+  function keeping(): Authentication {
+    let kept: ClientRuntime | undefined;
+    const ask = async (url: string): Promise<string> => (await kept.network.fetch(new Request(url))).text();
+    return {
+      methodName: "token",
+      async authData(_, runtime) {
+        kept ??= runtime;
+        await undefined;
+        return ask(WEB).catch(() => ask("http://other:8080"));
+      },
+    };
+  }
+
+  it("serves later clients after the first one has closed", async () => {
+    const { warnings, connect } = await start(() => new Response("token"));
+    const authentication = keeping();
+    for (let i = 0; i < 3; i++) {
+      await using client = connect({ authentication, operationTimeoutMs: 1000 });
+      expect(await outcome(client.createProducer({ topic: "t" }))).toBe("resolved");
+    }
+    expect(warnings).toEqual([]);
+  });
+
+  it("leaves no request behind when the first or a later client closes", async () => {
+    const { clock, unanswered, connect } = await start();
+    const authentication = keeping();
+    for (const count of [1, 2]) {
+      const client = connect({ authentication });
+      const call = outcome(client.createProducer({ topic: "t" }));
+      await clock.settle();
+      await client.close();
+      await clock.settle();
+      expect(await call).toBe("AlreadyClosed");
+      expect(unanswered.map(({ signal }) => signal.aborted)).toEqual(Array(count).fill(true));
+    }
+    expect(clock.pendingTimers).toBe(0);
   });
 });

@@ -27,6 +27,12 @@ export function withAbortableRequests(runtime: ClientRuntime, waits: Waits): Cli
       request.signal.removeEventListener("abort", abort);
     }
   };
+  return withFetch(runtime, fetch);
+}
+
+/** Returns a runtime that sends its HTTP requests through `fetch`. */
+export function withFetch(runtime: ClientRuntime, fetch: ClientRuntime["network"]["fetch"]): ClientRuntime {
+  const { network } = runtime;
   return {
     ...runtime,
     // The network can be an instance of a class, whose methods a spread would drop.
