@@ -62,6 +62,8 @@ export class ConsumerShutdown {
   readonly #parts: ConsumerShutdownParts;
   readonly #closed = deferred<CloseResult>();
   #hasCutOff = false;
+  /** The calls that have started a close without a drain. Set while that close waits for other work. */
+  #callers: ReadonlySet<object> | undefined;
 
   constructor(parts: ConsumerShutdownParts, { isDrain, deadline }: ShutdownOrder) {
     this.#parts = parts;
@@ -79,6 +81,14 @@ export class ConsumerShutdown {
     this.#close()
       .finally(() => this.deadline.cancel())
       .then(this.#closed.resolve, this.#closed.reject);
+  }
+
+  /** While a close without a drain waits, aborts the signals of the handlers whose subscription or topic is gone. */
+  abortOrphans(): void {
+    if (this.#callers === undefined) return;
+    const { context, engine } = this.#parts;
+    // The listeners of a signal must not run in the middle of a partition's end.
+    context.runtime.clock.soon(() => this.#callers && engine?.handlers.abortOrphans(this.#callers));
   }
 
   async #drain(): Promise<void> {
@@ -156,7 +166,9 @@ export class ConsumerShutdown {
       changes.notify();
     };
     if (isSending) void whenSent?.().then(() => context.runtime.clock.soon(onSent));
+    this.#callers = callers;
     return this.deadline.wait(changes.until(() => !hasWork())).then(() => {
+      this.#callers = undefined;
       if (isWorking()) this.#takeBack(callers);
     });
   }

@@ -124,6 +124,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       consumerName: parts.consumerName,
       ownerOf: (target, call) => this.#ownerOf(target, call),
       onSettled: this.#onSettled,
+      onPartitionEnded: () => this.#shutdown?.abortOrphans(),
       changes: this.#changes,
       isLive: () => this.#state.kind === "live",
       throwIfFailed: () => {
@@ -502,6 +503,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
   /** Stops waiting for the handlers among `calls`, which await a call of `close`. A call without `drain` ends a drain. */
   onAwaited(calls: string, isDrain: boolean): void {
     this.handlers?.stopWaitingFor(calls);
+    // This comes second, so that a handler that awaits `unsubscribe` or `close` keeps its signal.
+    this.#shutdown?.abortOrphans();
     if (this.#shutdown?.isDrain === true && !isDrain) this.#shutdown.deadline.pass();
   }
 

@@ -193,6 +193,17 @@ export class Handlers implements Engine {
     return false;
   }
 
+  /** Aborts the signals of the calls outside `except` whose subscription or topic is gone. */
+  abortOrphans(except: ReadonlySet<object>): void {
+    const attempts = [...this.attempts()].filter((attempt) => attempt.isUnfinished && !except.has(attempt));
+    const orphans = attempts.filter(({ isOrphaned }) => isOrphaned);
+    if (orphans.length === 0) return;
+    // A batch can also have messages of other topics, which a handler that gives up and returns would acknowledge.
+    const needed = new Set(attempts.filter(({ isOrphaned }) => !isOrphaned).map(({ signal }) => signal));
+    const reason = new AlreadyClosedError("the consumer is closing, and can no longer acknowledge the message");
+    for (const orphan of orphans) if (!needed.has(orphan.signal)) orphan.abort(reason);
+  }
+
   /** Leaves the messages of the unfinished attempts to the broker, and aborts their signals. */
   takeBack(except: ReadonlySet<object>): void {
     const what = this.#workers?.work.way === "listener" ? "the message listener" : "the handler";

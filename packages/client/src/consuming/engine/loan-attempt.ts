@@ -130,11 +130,15 @@ export class LoanAttempt implements Attempt {
   /** Whether closing would discard the work of this attempt, or leave it running after its partition has ended. */
   get isUnfinished(): boolean {
     const { attempt, stage, managed } = this.#loan;
-    const { connected, isLive } = this.#states.partition;
     if (attempt !== this) return false;
     // Once the handler has returned, only the broker can finish the consumer's transaction.
-    if (stage === "transaction") return managed === undefined || connected;
-    return stage === "released" ? !isLive : this.decides;
+    if (stage === "transaction") return managed === undefined || this.#states.partition.connected;
+    return stage === "released" ? this.isOrphaned : this.decides;
+  }
+
+  /** Whether the consumer has left the message's partition for good, as after its subscription or topic was deleted. */
+  get isOrphaned(): boolean {
+    return !this.#states.partition.isLive;
   }
 
   /** Whether the application's own transaction has acknowledged the message, and is still open. */
@@ -167,7 +171,7 @@ export class LoanAttempt implements Attempt {
 
   /** `isExpired` tells whether the call has exceeded its time limit. `batch` stands for a call with several attempts. */
   fail(error: unknown, isExpired = false, batch?: object): Promise<void> | undefined {
-    if (this.isTakenBack) return undefined;
+    if (this.isTakenBack || (!isExpired && this.#hasGivenUp(error))) return undefined;
     const { work, outage: gate } = this.#owner;
     const { way, onError, reportsErrors = false } = work;
     const found = gate.onFailure(this, error, isExpired, batch);
@@ -193,6 +197,12 @@ export class LoanAttempt implements Attempt {
       this.awaitsProbe = false;
       return this.isTakenBack ? undefined : settle(outage, false);
     });
+  }
+
+  /** Returns whether an error only repeats the abort of an orphaned call. Node's own functions wrap the reason. */
+  #hasGivenUp(error: unknown): boolean {
+    const reason: unknown = this.#controller?.signal.reason;
+    return this.isOrphaned && reason !== undefined && (error === reason || Object(error).cause === reason);
   }
 
   /** Returns whether an outage has kept a call that goes on from settling its message within the ack timeout. */

@@ -31,6 +31,8 @@ export interface MessageParts {
   readonly changes: Changes;
   /** Called when the application no longer has a message that it had received. */
   onSettled(): void;
+  /** Called when the consumer has left a partition for good, and has released its messages. */
+  onPartitionEnded(): void;
 }
 
 /**

@@ -177,6 +177,7 @@ export class MessageStates implements MessageSink {
     this.#loans.timers.clear();
     this.#loans.queue.onEnded();
     for (const loan of this.#loans.table.all()) this.#loans.enter(loan, "released");
+    this.#parts.onPartitionEnded();
     this.#parts.changes.notify();
   }
 

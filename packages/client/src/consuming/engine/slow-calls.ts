@@ -32,7 +32,10 @@ export class SlowCalls {
   }
 
   onEnded(first: LoanAttempt): void {
-    if (this.#seen.size > 0 && this.#seen.delete(first)) this.#context.stalls.resolve(first);
+    if (this.#seen.size === 0 || !this.#seen.delete(first)) return;
+    // A subscription that is gone does not resume.
+    if (first.isOrphaned) this.#context.stalls.forget(first);
+    else this.#context.stalls.resolve(first);
   }
 
   close(): void {

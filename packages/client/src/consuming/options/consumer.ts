@@ -233,6 +233,7 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
 
   /**
    * Deletes the subscription and closes the consumer. Rejects if other consumers are connected, unless `force` is set.
+   * Aborts the `signal` of each running handler, and then waits for those handlers as `close` does.
    */
   unsubscribe(options?: UnsubscribeOptions): Promise<void>;
   /**
@@ -249,6 +250,7 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
    * If a message listener is running, `close` waits until it returns or acknowledges its message, for at most the
    * client's `operationTimeoutMs`. The same applies to the handler of `run`, and to `acknowledging`. The call does not
    * wait for a listener or handler that awaits it, whose message is delivered again unless it has been acknowledged.
+   * If the subscription or topic of a handler's message is gone, `close` first aborts the `signal` of that handler.
    *
    * To finish the messages in progress, set `drain: true`.
    */

@@ -23,7 +23,8 @@ import type { SubscriptionType } from "./subscription-type.ts";
 /** Information about one attempt to process a message. The second argument of a `MessageHandler`. */
 export interface HandlerContext {
   /**
-   * Aborted when `handlerTimeoutMs` has passed, or when the consumer is closed without waiting any longer. Pass it to
+   * Aborted when `handlerTimeoutMs` has passed, or when the consumer is closed without waiting any longer.
+   * `unsubscribe` aborts it at once, and so does a close without `drain` if the subscription or topic is gone. Pass it to
    * `fetch` and other calls that the handler awaits.
    */
   readonly signal: AbortSignal;
@@ -42,7 +43,11 @@ export type MessageHandler<T = Uint8Array> = (message: Message<T>, context: Hand
 
 /** Information about one call of a `BatchHandler`. Its second argument. */
 export interface BatchContext {
-  /** Aborted when `handlerTimeoutMs` has passed, or when the consumer is closed without waiting any longer. */
+  /**
+   * Aborted when `handlerTimeoutMs` has passed, or when the consumer is closed without waiting any longer.
+   * `unsubscribe` aborts it at once, and so does a close without `drain` if no message of the batch can be acknowledged,
+   * because its subscription or topic is gone.
+   */
   readonly signal: AbortSignal;
   /**
    * Fails one message of the batch with an error, as if a handler of `run` had thrown it. Takes effect when the handler
