@@ -1,4 +1,5 @@
 import { CommandAckAckType, CommandType } from "@pulsewire/protocol";
+import { deferred } from "@pulsewire/runtime";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime } from "../testing/fixture.ts";
@@ -170,6 +171,33 @@ describe("a consumer of the compatible API", () => {
     const consumer = await client.subscribe({ topic, subscription: "s" });
     expect(await consumer.close()).toBeNull();
     await expect(consumer.receive()).rejects.toThrow(/^Failed to receive message: AlreadyClosed$/);
+  });
+
+  it("does not let a listener that awaits unsubscribe wait for itself", async () => {
+    const { client, broker, settle } = await start();
+    const results: unknown[] = [];
+    const listener = async (_, by) => void results.push(await by.unsubscribe());
+    await client.subscribe({ topic, subscription: "s", listener });
+    await settle();
+    broker.deliver({ entryId: 0, texts: ["a"] });
+    await settle();
+    expect(results).toEqual([null]);
+  });
+
+  it("waits for a running listener when other code unsubscribes", async () => {
+    const { client, broker, settle } = await start();
+    const work = deferred<void>();
+    const consumer = await client.subscribe({ topic, subscription: "s", listener: () => work.promise });
+    await settle();
+    broker.deliver({ entryId: 0, texts: ["a"] });
+    await settle();
+    const onUnsubscribed = vi.fn();
+    void consumer.unsubscribe().then(onUnsubscribed);
+    await settle();
+    expect(onUnsubscribed).not.toHaveBeenCalled();
+    work.resolve();
+    await settle();
+    expect(onUnsubscribed).toHaveBeenCalled();
   });
 
   it("passes messages to a listener one by one, even after errors", async () => {

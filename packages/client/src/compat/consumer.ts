@@ -102,8 +102,11 @@ export class Consumer {
   unsubscribe(): Promise<null> {
     const { core, session, listening } = stateOf(this);
     listening?.leaveLane();
-    const unsubscribing = core.unsubscribe();
-    unsubscribing.catch(() => listening?.rejoinLane());
+    // Keep one chain of promises. A branch would hide a listener that awaits this call, which would then wait for itself.
+    const unsubscribing = core.unsubscribe().catch((error: unknown) => {
+      listening?.rejoinLane();
+      throw error;
+    });
     return settled(session.hold, "Failed to unsubscribe consumer", unsubscribing, () => {
       listening?.stop();
       return null;
