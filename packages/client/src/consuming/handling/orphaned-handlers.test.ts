@@ -12,7 +12,8 @@ async function deliver(f: WithConsumer): Promise<void> {
   await f.settle();
   for (const { consumerId } of f.broker.of(CommandType.SUBSCRIBE))
     f.broker.deliver({ entryId: 0, texts: ["a"], consumerId });
-  await f.settle();
+  // A batch first waits for more messages.
+  await f.clock.advance(1000);
 }
 
 /** Deletes the first topic of the consumer, which learns that when it subscribes again. */
