@@ -1,8 +1,12 @@
-// Changes the core in one small place at a time, and checks that `npm test` notices. See README.md.
+// Changes the core, or new code, in one small place at a time, and checks that `npm test` notices. See README.md.
 import { createHash } from "node:crypto";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { createVitest } from "vitest/node";
 import { root } from "../bundle.ts";
 import { exitCodeOf, readArguments, wholeArgument, wrongUsage } from "../run-arguments.ts";
+import { changedLines, type Lines, unreachedLines } from "./changed-lines.ts";
 import { CORE } from "./core.ts";
 import { instrumented, type Mutant } from "./instrument.ts";
 import { hitsOf, judge, type TestFile, testsFor, type Verdict } from "./judge.ts";
@@ -10,8 +14,9 @@ import { TestProcess } from "./test-process.ts";
 
 const USAGE = `npm run suites -- mutants [options]
 
+  --since COMMIT mutate the source lines that have changed since a commit, instead of the core
   --seed N       selects the sample (default 1)
-  --mutants N    size of the sample (default 600)
+  --mutants N    size of the sample (default 600, or 100 with --since)
   --only TEXT    mutate only an area, or files whose path contains the text; can be repeated
   --tests TEXT   run only test files whose path contains the text; can be repeated
   --seconds N    give each mutant the nearest test files that take this long together (default 10)
@@ -22,8 +27,9 @@ const USAGE = `npm run suites -- mutants [options]
 
 const { values } = readArguments(USAGE, {
   options: {
+    since: { type: "string" },
     seed: { type: "string", default: "1" },
-    mutants: { type: "string", default: "600" },
+    mutants: { type: "string" },
     only: { type: "string", multiple: true, default: [""] },
     tests: { type: "string", multiple: true, default: [] },
     seconds: { type: "string", default: "10" },
@@ -33,10 +39,16 @@ const { values } = readArguments(USAGE, {
   },
 });
 const seed = wholeArgument("--seed", values.seed, USAGE);
-const sampleSize = wholeArgument("--mutants", values.mutants, USAGE, 1);
+const sampleSize = wholeArgument("--mutants", values.mutants ?? (values.since === undefined ? "600" : "100"), USAGE, 1);
 const budgetMs = wholeArgument("--seconds", values.seconds, USAGE, 1) * 1000;
 const percentMin = wholeArgument("--at-least", values["at-least"], USAGE);
 if (percentMin > 100) wrongUsage(`--at-least must be at most 100, not ${percentMin}`, USAGE);
+const changed: Lines | undefined =
+  values.since === undefined
+    ? undefined
+    : (changedLines(values.since) ??
+      wrongUsage(`--since needs a commit of this repository, not "${values.since}"`, USAGE));
+const scratch = mkdtempSync(join(tmpdir(), "pulsewire-mutants-"));
 const runners = Array.from({ length: wholeArgument("--jobs", values.jobs, USAGE, 1) }, () => new TestProcess());
 
 async function inParallel<T, R>(items: readonly T[], work: (item: T, runner: TestProcess) => Promise<R>): Promise<R[]> {
@@ -50,15 +62,38 @@ async function inParallel<T, R>(items: readonly T[], work: (item: T, runner: Tes
   return results;
 }
 
+/** Returns all mutants of the selected files, and tells the processes of the tests to load those files with them. */
 async function selectedMutants(): Promise<Mutant[]> {
   const selected = (text: string): string[] => {
-    const files = [...CORE].filter(([file, area]) => area === text || file.includes(text)).map(([file]) => file);
+    const files = [...(changed ?? CORE).keys()].filter((file) => CORE.get(file) === text || file.includes(text));
+    if (files.length > 0 || text === "") return files;
     const areas = [...new Set(CORE.values())].join(", ");
-    return files.length > 0 ? files : wrongUsage(`"${text}" is in no path of the core. Areas: ${areas}`, USAGE);
+    return wrongUsage(`"${text}" is in no path of the ${changed ? "change" : "core"}. Areas: ${areas}`, USAGE);
   };
+  const files = [...new Set(values.only.flatMap(selected))];
+  process.env.MUTANTS_FILES = join(scratch, "files.json");
+  writeFileSync(process.env.MUTANTS_FILES, JSON.stringify(files));
   const mutants: Mutant[] = [];
-  for (const file of new Set(values.only.flatMap(selected))) mutants.push(...(await instrumented(file)).mutants);
+  for (const file of files) mutants.push(...(await instrumented(file)).mutants);
   return mutants;
+}
+
+const isWanted = ({ file, line }: Mutant): boolean => changed?.get(file)?.has(line) ?? true;
+
+/** Returns what the summary counts a mutant under: its area of the core, or the package of a change. */
+const groupOf = ({ file }: Mutant): string => (changed ? file.split("/src/")[0] : CORE.get(file)) as string;
+
+function printUnreached(lines: Lines, mutants: readonly Mutant[], tests: readonly TestFile[]): void {
+  const isReached = (mutant: Mutant): boolean =>
+    tests.some(({ hits, hitsAtLoad }) => hitsOf(hits, mutant) + hitsOf(hitsAtLoad, mutant) > 0);
+  for (const [file, numbers] of lines) {
+    const ofFile = mutants.filter((mutant) => mutant.file === file);
+    const unreached = [...unreachedLines(ofFile, isReached)].filter((line) => numbers.has(line)).sort((a, b) => a - b);
+    if (unreached.length === 0) continue;
+    console.log(
+      `unreached ${file}: ${unreached.length} of ${numbers.size} changed lines: ${shortened(unreached.join(" "), 120)}`,
+    );
+  }
 }
 
 /** Runs the files of `npm test` without a mutant, to learn what each of them covers. */
@@ -112,9 +147,12 @@ function summaryOf(name: string, verdicts: readonly Verdict[]): string {
 
 async function main(): Promise<void> {
   const all = await selectedMutants();
+  const wanted = all.filter(isWanted);
+  if (changed !== undefined && wanted.length === 0) return console.log("no changed source line has a mutant");
   const tests = await selectedTests();
+  if (changed !== undefined) printUnreached(changed, all, tests);
   // A module is loaded once, so its constants cannot be switched.
-  const switchable = all.filter(
+  const switchable = wanted.filter(
     (mutant) =>
       !tests.some(({ hitsAtLoad }) => hitsOf(hitsAtLoad, mutant) > 0) ||
       tests.some(({ hits }) => hitsOf(hits, mutant) > 0),
@@ -126,11 +164,11 @@ async function main(): Promise<void> {
     print(verdict);
     return verdict;
   });
-  for (const area of new Set(sample.map(({ file }) => CORE.get(file) as string))) {
+  for (const area of new Set(sample.map(groupOf))) {
     console.log(
       summaryOf(
         area,
-        verdicts.filter(({ mutant }) => CORE.get(mutant.file) === area),
+        verdicts.filter(({ mutant }) => groupOf(mutant) === area),
       ),
     );
   }
@@ -143,6 +181,7 @@ async function main(): Promise<void> {
 
 process.on("exit", () => {
   for (const runner of runners) runner.stop();
+  rmSync(scratch, { recursive: true });
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(130));
 await main();
