@@ -439,7 +439,7 @@ export const SUITES: readonly Suite[] = [
     command: program("releases/ordinary/run.ts"),
     minutes: 1,
     needs: "the git history",
-    example: "--seeds 1 --release 0.3.0",
+    example: "--seeds 1 --release 0.4.0",
     after: { consumers: WHOLE, "producers, readers and connections": WHOLE },
     fullRun: { simulations: ["--seed 1 --seeds 500"] },
   },

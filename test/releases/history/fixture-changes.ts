@@ -90,6 +90,7 @@ const CHANGES: readonly FixtureChange[] = [
   ...[
     { releases: ["0.1.0+ef05bc8"], file: "test/scenario/documented-tests.long.test.ts" },
     { releases: ["0.2.0", "0.3.0"], file: "test/manual/documented-tests.long.test.ts" },
+    { releases: ["0.4.0"], file: "test/docs/documented-tests.long.test.ts" },
   ].map((where) => ({ ...where, from: "expect(pitfalls).toMatchObject", to: "// $&" })),
 ];
 

@@ -9,7 +9,12 @@ import { tarballOf } from "../../support/tarballs.ts";
 const PUBLISHED = ["client", "server", "pulsar-client"];
 
 /** The releases that have neither a tag nor a commit in their name. */
-const COMMITS: Readonly<Record<string, string>> = { "0.1.0": "2d437a6", "0.2.0": "e992d1e0", "0.3.0": "ba7de7ac" };
+const COMMITS: Readonly<Record<string, string>> = {
+  "0.1.0": "2d437a6",
+  "0.2.0": "e992d1e0",
+  "0.3.0": "ba7de7ac",
+  "0.4.0": "da949247",
+};
 
 /** Returns the commit of a release. Throws if the clone lacks it. */
 export function commitOf(release: string): string {

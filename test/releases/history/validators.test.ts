@@ -149,7 +149,7 @@ describe.each(DESCRIBING)("ef05bc8 with $name", (library) => {
   });
 });
 
-describe.each(["0.1.0+ef05bc8", "0.2.0", "0.3.0"])("beside %s", (release) => {
+describe.each(["0.1.0+ef05bc8", "0.2.0", "0.3.0", "0.4.0"])("beside %s", (release) => {
   let old: typeof today;
   beforeAll(async () => {
     old = release === "0.1.0+ef05bc8" ? released : await releasedClient(release);
