@@ -75,7 +75,9 @@ export type Subject = keyof typeof SUBJECTS;
 /** The parts of the full run. The workflow `full` runs each of them in a job of its own. */
 export const PARTS = [
   "own",
-  "newest-node",
+  "node-22",
+  "node-24",
+  "node-26",
   "simulations",
   "mutations",
   "clients",
@@ -128,6 +130,8 @@ const project = (files: string, options: TestUserConfig = {}): SuiteCommand => (
 /** One run without arguments. */
 const WHOLE = [""];
 
+const NEWER_NODES: Suite["fullRun"] = { "node-22": WHOLE, "node-24": WHOLE, "node-26": WHOLE };
+
 /** The global set-up of tests that start the command `pulsewire`. */
 export const BUNDLED_CLI: string[] = ["test/support/bundled-cli.ts"];
 
@@ -138,7 +142,7 @@ export const SUITES: readonly Suite[] = [
     command: script("test"),
     minutes: 1,
     example: "frame-splitter",
-    fullRun: { own: WHOLE, "newest-node": WHOLE },
+    fullRun: { own: WHOLE, ...NEWER_NODES },
   },
   {
     name: "long",
@@ -167,7 +171,6 @@ export const SUITES: readonly Suite[] = [
     },
     fullRun: {
       own: WHOLE,
-      "newest-node": WHOLE,
       clients: [
         "TEST_SERVER=real scenario/validators",
         'PULSAR_ADMIN="$REAL_PULSAR_HOME/bin/pulsar-admin" documented-shell',
@@ -369,7 +372,7 @@ export const SUITES: readonly Suite[] = [
     needs: "Java 17, Maven",
     example: "-t flink",
     after: { "set-ups with other software": WHOLE },
-    fullRun: { services: WHOLE, "newest-node": WHOLE },
+    fullRun: { services: WHOLE },
   },
   {
     name: "addon",
@@ -400,7 +403,7 @@ export const SUITES: readonly Suite[] = [
     needs: "Java 17, Maven, nginx, Chromium, PostgreSQL, PgBouncer",
     example: '-t "return a dead letter"',
     after: { "set-ups with other software": WHOLE },
-    fullRun: { services: WHOLE, "newest-node": WHOLE },
+    fullRun: { services: WHOLE },
   },
   {
     name: "packaging",
@@ -410,7 +413,7 @@ export const SUITES: readonly Suite[] = [
     needs: "Chromium",
     example: "-t Deno",
     after: { "exports, dependencies and the build": WHOLE },
-    fullRun: { installations: WHOLE, "newest-node": WHOLE },
+    fullRun: { installations: WHOLE, ...NEWER_NODES },
   },
   {
     name: "examples",
@@ -440,8 +443,17 @@ export const SUITES: readonly Suite[] = [
     minutes: 1,
     needs: "the git history",
     example: "--seeds 1 --release 0.4.0",
-    after: { consumers: WHOLE, "producers, readers and connections": WHOLE },
     fullRun: { simulations: ["--seed 1 --seeds 500"] },
+  },
+  {
+    name: "new-seeds",
+    checks: "The simulations of the client, and ordinary days, also pass with seeds that no run has used.",
+    command: program("support/new-seeds/run.ts"),
+    minutes: 6,
+    needs: "the git history",
+    example: "--seeds 1",
+    after: { consumers: WHOLE, "producers, readers and connections": WHOLE },
+    fullRun: { simulations: WHOLE },
   },
   {
     name: "image",
@@ -483,7 +495,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: "mutants",
-    checks: "npm test notices small changes to the core. See test/support/mutants/README.md.",
+    checks: "npm test notices small changes to the core, or to new code. See test/support/mutants/README.md.",
     command: { kind: "program", file: "test/support/mutants/run.ts", installs: "test/support/mutants" },
     minutes: 10,
     needs: "Linux",

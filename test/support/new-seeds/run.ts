@@ -1,0 +1,53 @@
+// Runs the simulations of the client with seeds that no earlier run has used. The gate's fixed seeds find nothing new.
+import { spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { root } from "../bundle.ts";
+import { exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
+
+const USAGE = `npm run suites -- new-seeds [options]
+
+Runs new seeds of the simulations \`clients\` and \`workers\`, and of \`ordinary\`. Ends with the commands that repeat the failures.
+
+  --seeds N   number of seeds of each (default 100)
+  --seed N    first seed (default: a random one)
+`;
+
+const SUITES = [["sim", "--of", "clients", "--quiet"], ["sim", "--of", "workers", "--quiet"], ["ordinary"]];
+
+const { values } = readArguments(USAGE, {
+  options: { seeds: { type: "string", default: "100" }, seed: { type: "string" } },
+});
+const seeds = wholeArgument("--seeds", values.seeds, USAGE, 1);
+const seed =
+  values.seed === undefined ? randomInt(1_000_000, 2_000_000_000) : wholeArgument("--seed", values.seed, USAGE);
+
+/** Runs a suite and prints its output. Returns the commands that repeat its failures. */
+async function failuresOf(words: readonly string[]): Promise<string[]> {
+  const command = `npm run suites -- ${words.join(" ")}`;
+  console.log(command);
+  const args = [process.env.npm_execpath as string, "run", "--silent", "suites", "--", ...words];
+  const suite = spawn(process.execPath, args, { cwd: root, stdio: ["ignore", "pipe", "inherit"] });
+  const stop = (): void => {
+    suite.kill();
+  };
+  process.once("exit", stop);
+  const replays: string[] = [];
+  createInterface(suite.stdout).on("line", (line) => {
+    console.log(`  ${line}`);
+    replays.push(...(/^\s*replay: (.+)/.exec(line)?.slice(1) ?? []));
+  });
+  const [status] = await once(suite, "close");
+  process.off("exit", stop);
+  // A suite that crashes names no seed.
+  return status !== 0 && replays.length === 0 ? [command] : replays;
+}
+
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(130));
+const failures: string[][] = [];
+for (const suite of SUITES) failures.push(await failuresOf([...suite, "--seed", `${seed}`, "--seeds", `${seeds}`]));
+for (const command of failures.flat()) console.log(`FAILED: ${command}`);
+const failed = failures.filter(({ length }) => length > 0).length;
+console.log(`${SUITES.length - failed} passed, ${failed} failed`);
+process.exitCode = exitCodeOf(SUITES.length - failed, failed);
