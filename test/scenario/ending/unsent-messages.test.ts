@@ -91,6 +91,16 @@ describe("drained", () => {
     expect([await sent, await closing]).toEqual([expect.not.stringMatching("resolved"), { drained: false }]);
   });
 
+  it("is false if the broker refuses one of the last messages, although the deadline is far", async () => {
+    const { t, client, done } = await start();
+    await done(client.send(notes, "a"));
+    t.cluster.faults.failNextSend({ error: "NotAllowedError" });
+    t.cluster.faults.commands.delay("SEND", 100);
+    const results = Promise.all([outcome(client.send(notes, "b")), client.close(DRAIN)]);
+    await t.time.advance(1000);
+    expect(await results).toEqual(["NotAllowedError", { drained: false }]);
+  });
+
   it("stays true if the broker refuses the schema of a message", async () => {
     const { client, done } = await start();
     const producer = await done(client.createProducer({ topic: "orders", schema: jsonSchema(Order) }));
@@ -117,6 +127,24 @@ describe("drained", () => {
     expect([code, await s.done(closing)]).toEqual(["NotAllowedError", { drained: true }]);
   });
 });
+
+it.each([true, false])(
+  "a transaction that is beginning at a drain's last step is awaited if it is used at once: %s",
+  async (isUsed) => {
+    const { t, client, done } = await start();
+    const first = await done(client.newTransaction());
+    t.cluster.faults.commands.delay("NEW_TXN", 50);
+    const closing = client.close(DRAIN);
+    const work = first.commit().then(async () => {
+      const transaction = await client.newTransaction();
+      if (isUsed) await client.send(notes, "a", { transaction }).then(() => transaction.commit());
+      await closing;
+      return transaction.state;
+    });
+    await t.time.advance(500);
+    expect(await Promise.all([work, closing])).toEqual([isUsed ? "COMMITTED" : "ABORTED", { drained: true }]);
+  },
+);
 
 describe("a close without drain", () => {
   it.each([

@@ -1,3 +1,5 @@
+import { PulsarClient } from "@pulsewire/client";
+import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
 import { LAZY, outcome, PLACES, start } from "./waiting-places.ts";
@@ -78,6 +80,28 @@ describe("a lazily started partition, while it opens,", () => {
     opening.release();
     expect(await done(sent)).toBe(code);
   });
+});
+
+it("a partition that is opening takes no message of a transaction to another cluster", async () => {
+  await using east = await startTestCluster();
+  await using west = await startTestCluster();
+  const controls = [];
+  const serviceUrlProvider = {
+    initial: { serviceUrl: east.serviceUrl },
+    start: (control) => controls.push(control),
+    close: () => undefined,
+  };
+  for (const { admin } of [east, west]) await admin.topics.createPartitioned("orders", 2);
+  await west.admin.subscriptions.create("orders", "s", "earliest");
+  await using client = new PulsarClient({ serviceUrlProvider });
+  const producer = await client.createProducer(LAZY);
+  const opening = east.cluster.faults.commands.hold("PRODUCER");
+  const transaction = await client.newTransaction();
+  const sent = Promise.all([producer.send("a", { transaction }), producer.send("b")].map(outcome));
+  await opening.arrived();
+  controls[0].switchTo({ serviceUrl: west.serviceUrl });
+  expect(await sent).toEqual(["InvalidTxnStatus", "resolved"]);
+  expect((await west.messages("orders")).map((message) => message.text())).toEqual(["b"]);
 });
 
 it("a segment counts the memory of its messages while it opens", async () => {

@@ -346,21 +346,6 @@ describe("a transaction of the application", () => {
     expect([await closedIn(f, 0, closing), f.ends()]).toEqual([{ drained: true }, [TxnAction.COMMIT, TxnAction.ABORT]]);
   });
 
-  it("that follows a commit during the drain is awaited if it is used at once", async () => {
-    const f = await withTransaction();
-    const closing = f.client.close(DRAIN);
-    await f.clock.advance(1900);
-    await f.transaction.commit();
-    const transaction = await f.client.newTransaction();
-    await f.client.send(UNBATCHED, "a", { transaction });
-    await f.clock.advance(1000);
-    await transaction.commit();
-    expect([await closedIn(f, 0, closing), f.ends()]).toEqual([
-      { drained: true },
-      [TxnAction.COMMIT, TxnAction.COMMIT],
-    ]);
-  });
-
   it("that gets its first operation while the drain waits for its last ones is awaited too", async () => {
     const f = await withTransaction();
     const closing = f.client.close(DRAIN);

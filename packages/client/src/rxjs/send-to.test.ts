@@ -1,4 +1,4 @@
-import { concatMap, from, lastValueFrom, type Observable, tap, toArray } from "rxjs";
+import { concatMap, from, lastValueFrom, map, type Observable, tap, toArray } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { MessageId } from "../messages/message-id.ts";
 import { stringSchema } from "../schema/primitive-schemas.ts";
@@ -26,6 +26,22 @@ describe("sendTo", () => {
     await fixture.settle();
     expect(completed).toBe(true);
   });
+
+  it.each([1, 5000])(
+    "sends waiting messages as they were emitted, although the source reuses %d bytes",
+    async (length) => {
+      await open();
+      const producer = await fixture.client.createProducer({ topic: "t", batchingEnabled: false });
+      const message = { data: new Uint8Array(length) };
+      const source = from("abc").pipe(
+        map((letter) => Object.assign(message, { data: message.data.fill(letter.charCodeAt(0)) })),
+      );
+      await lastValueFrom(source.pipe(sendTo(producer, { maxInFlight: 1 })));
+      expect(fixture.broker.sent.flatMap(({ texts }) => texts)).toEqual(
+        [..."abc"].map((letter) => letter.repeat(length)),
+      );
+    },
+  );
 
   it("fails with the error of the first rejected send", async () => {
     await open();
