@@ -1,5 +1,5 @@
 // Repeats a day of mixed work and failures on the virtual clock. The server stores the same amount every evening, so it
-// must need no more in the last week than in the second one.
+// must need no more in the last week than in the first one after its bounded lists have filled.
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -8,7 +8,7 @@ import { bundle, root } from "../../support/bundle.ts";
 import { outputOf } from "../../support/process.ts";
 import { firstOf, runsAll, wholeNumberIn } from "../../support/suite-options.ts";
 
-const days = runsAll ? 365 : 21;
+const days = runsAll ? 365 : 42;
 const seed = wholeNumberIn("TEST_SEED", 1);
 const KB = 1024;
 
@@ -42,9 +42,10 @@ it.for(firstOf(["running", "restarted", "reset"], 1))(
     await bundle({ entry: "test/failures/leaks/year/program.ts", outfile });
     const args = [...FLAGS, outfile, life, `${days}`, `${seed}`, folder];
     const output = await outputOf(process.execPath, args, root, {}, signal);
-    const evenings = (output.match(/^\{"heapBytes".*/gm) ?? []).map((line) => JSON.parse(line));
+    const evenings = (output.match(/^\{"day".*/gm) ?? []).map((line) => JSON.parse(line));
     expect(evenings).toHaveLength(14);
-    for (const name of Object.keys(evenings[0])) {
+    await annotate(`the baseline starts on day ${evenings[0].day}`);
+    for (const name of Object.keys(evenings[0]).filter((key) => key !== "day")) {
       const values = evenings.map((evening) => evening[name]);
       const early = median(values.slice(0, 7));
       const late = median(values.slice(7));

@@ -82,6 +82,13 @@ export class AgedServer {
     await this.t.cluster.restore(await this.t.snapshot());
   }
 
+  /** Whether each bookie's list of deleted ledgers has been full. Until then, the list makes each checkpoint longer. */
+  get hasForgottenLedgers(): boolean {
+    const firstIds = Array.from({ length: 100 }, (_, id) => id);
+    const { bookies } = this.t.cluster as RunningCluster;
+    return bookies.every(({ bookie }) => firstIds.some((id) => bookie.storage.mayBeForgotten(id)));
+  }
+
   /** Returns what the cluster holds. */
   measure(): Record<string, number> {
     const { metadata, bookies } = this.t.cluster as RunningCluster;
