@@ -14,6 +14,8 @@ export interface Figure {
   target?: number;
   /** The value that `--check` demands, or `false` if it demands none. Default: the target. */
   required?: number | false;
+  /** Whether the value is a ratio to a program in a JVM, which a quick run leaves cold. */
+  isAgainstJvm?: boolean;
   /** Heading of the table, if the suite has several. */
   section?: string;
 }
@@ -61,6 +63,14 @@ function misses({ value, more = true }: Figure, limit: Figure["required"]): bool
 /** Returns whether a figure fails `--check`. */
 export function isMissed(figure: Figure): boolean {
   return misses(figure, figure.required ?? figure.target);
+}
+
+/** Returns the figures of a quick run, in which a ratio to a JVM has no limits. */
+export function withoutJvmLimits(figures: readonly Figure[]): Figure[] {
+  return figures.map((figure) => {
+    const { target: _target, required: _required, ...unjudged } = figure;
+    return figure.isAgainstJvm ? unjudged : figure;
+  });
 }
 
 /** Describes the first limit that a row misses, or else its first limit. */

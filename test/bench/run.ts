@@ -10,7 +10,7 @@ import { readArguments, wholeArgument, wrongUsage } from "../support/run-argumen
 import { keepProcessorsAwake } from "./awake.ts";
 import { makeBundles } from "./bundle.ts";
 import type { Context, EverydayOptions, Suite } from "./context.ts";
-import { type Findings, isMissed, tables } from "./figures.ts";
+import { type Findings, isMissed, tables, withoutJvmLimits } from "./figures.ts";
 import { loopbackBytesPerSecond } from "./loopback.ts";
 import { buildPackages } from "./shipped.ts";
 import { addon } from "./suites/addon.ts";
@@ -213,6 +213,10 @@ async function main(): Promise<void> {
     };
     for (const suite of chosen) {
       const findings = await suite.run(context);
+      if (quick && findings.figures.some(({ isAgainstJvm }) => isAgainstJvm)) {
+        findings.figures = withoutJvmLimits(findings.figures);
+        findings.notes.push("A quick run gives no verdict against a JVM, which needs longer to warm up.");
+      }
       results[suite.name] = findings;
       console.log(`## ${suite.title}\n`);
       if (findings.figures.length > 0) console.log(`${tables(findings.figures)}\n`);

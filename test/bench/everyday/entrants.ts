@@ -102,7 +102,15 @@ function peerOf(name: "Java" | "Go", { side, installation, server }: Stage, { go
   writeFileSync(ordersFile, JSON.stringify(orders));
   const start = async (): Promise<Runner> =>
     startProgram(name, [...program, server.serviceUrl, ordersFile, `${WINDOW}`]);
-  return { name, side: "peer", row: ROWS["typed service"], server, start, warmUpRounds: WARM_UP_ROUNDS[name] };
+  return {
+    name,
+    side: "peer",
+    row: ROWS["typed service"],
+    server,
+    start,
+    warmUpRounds: WARM_UP_ROUNDS[name],
+    compilesSlowly: name === "Java",
+  };
 }
 
 /** Returns the rows that can run, each followed by its baseline. */

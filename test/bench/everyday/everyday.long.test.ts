@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { type Figure, isMissed, tables } from "../figures.ts";
-import type { Sample, Series, Side } from "./measure.ts";
+import { type Figure, isMissed, tables, withoutJvmLimits } from "../figures.ts";
+import { isLevel, type Sample, type Series, type Side } from "./measure.ts";
 import { pausesDuring } from "./pauses.ts";
 import { figuresOf } from "./report.ts";
 import type { RowName } from "./rows.ts";
@@ -44,6 +44,22 @@ it("compares with the better of Java and Go, and requires nothing of that ratio"
   const [first] = figuresOf(rows);
   expect(first).toMatchObject({ value: 2, target: 1 });
   expect(isMissed(first as Figure)).toBe(false);
+});
+
+it("judges no ratio to Java in a quick run", () => {
+  const rows = [
+    series("Java", "peer", [30]),
+    series("Java's work", "now", [20]),
+    series("bytes", "now", [1]),
+    series("LZ4", "now", [1]),
+  ];
+  const judged = withoutJvmLimits(figuresOf(rows)).filter(({ target }) => target !== undefined);
+  expect(judged.map(({ what }) => what)).toEqual(["LZ4 : bytes; send", "LZ4 : bytes; receive"]);
+});
+
+it("takes a row for level once its time has stopped falling", () => {
+  const falling = Array.from({ length: 12 }, (_, round) => 40 - round);
+  expect([falling.slice(0, 3), falling, [...falling, ...Array(9).fill(29)]].map(isLevel)).toEqual([false, false, true]);
 });
 
 it("compares with the baseline's row and with its bytes", () => {

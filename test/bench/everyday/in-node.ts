@@ -15,6 +15,7 @@ import { type Assignment, defined, performerOf, type Workload } from "./workload
 
 function schemaOf({ value }: Row): Schema<Order> | undefined {
   if (value === "zod") return jsonSchema(Order, { name: "Order" });
+  if (value === "unchecked") return jsonSchema<Order>();
   if (value === "definition") return jsonSchema<Order>({ definition });
   return value === "avro" ? avroSchema<Order>(definition) : undefined;
 }

@@ -1,3 +1,4 @@
+import { median } from "../figures.ts";
 import { type BenchServer, createPartitionedTopic, deleteTopic } from "../servers.ts";
 import { CpuMeter } from "./cpu-meter.ts";
 import { countOf, type Row, type RowName } from "./rows.ts";
@@ -14,6 +15,8 @@ export interface Entrant {
   readonly server: BenchServer;
   /** Default: those of the plan. */
   readonly warmUpRounds?: number;
+  /** Whether it runs in a JVM, whose compiler works for many rounds. */
+  readonly compilesSlowly?: boolean;
   start(): Promise<Runner>;
 }
 
@@ -21,8 +24,11 @@ export interface Plan {
   /** Messages in a round. */
   readonly messages: number;
   readonly rounds: number;
-  /** Each row first runs rounds that do not count, until it has run this many and for this long. */
-  readonly warmUp: { readonly rounds: number; readonly ms: number };
+  /**
+   * Each row first runs rounds that do not count, until it has run this many and for this long. With `untilLevel`, a row
+   * that compiles slowly goes on until its CPU time has stopped falling.
+   */
+  readonly warmUp: { readonly rounds: number; readonly ms: number; readonly untilLevel?: boolean };
   /** Whether a row and its baseline run at the same time, so that both meet the same noise. Default: false. */
   readonly together?: boolean;
 }
@@ -49,6 +55,15 @@ export interface Series {
 }
 
 const STEP_MS_MAX = 300_000;
+/** A row is level if the median of its last rounds is at least this share of the median of as many rounds before. */
+const LEVEL = { rounds: 6, share: 0.98 };
+
+/** Returns whether the CPU times of a row's rounds have stopped falling. */
+export function isLevel(costsUs: readonly number[]): boolean {
+  const { rounds, share } = LEVEL;
+  if (costsUs.length < 2 * rounds) return false;
+  return median(costsUs.slice(-rounds)) >= share * median(costsUs.slice(-2 * rounds, -rounds));
+}
 
 export function labelOf({ name, side }: Pick<Series, "name" | "side">): string {
   return side === "baseline" ? `${name} (baseline)` : name;
@@ -139,8 +154,13 @@ export async function measure(
       }
       const endMs = performance.now() + warmUp.ms;
       const warmUpRounds = group[0]?.entrant.warmUpRounds ?? warmUp.rounds;
-      for (let round = 0; round < warmUpRounds || performance.now() < endMs; round++) {
-        await runTogether(group, messages, (text) => progress(`warm-up, ${text}`));
+      const mustLevel = warmUp.untilLevel && group[0]?.entrant.compilesSlowly;
+      const costsUs: number[] = [];
+      while (costsUs.length < warmUpRounds || performance.now() < endMs || (mustLevel && !isLevel(costsUs))) {
+        const [{ send, receive }] = (await runTogether(group, messages, (text) => progress(`warm-up, ${text}`))) as [
+          Sample,
+        ];
+        costsUs.push(send.cpuUs + receive.cpuUs);
       }
     }
     for (let round = 0; round < rounds; round++) {

@@ -31,7 +31,14 @@ function ratioOf(all: readonly Series[], { row, to, measure }: Ratio, side: Side
 function ratios(all: readonly Series[]): Figure[] {
   const judged = (ratio: Ratio, otherSide: Side, section: string): Figure[] => {
     const { required, target } = ratio;
-    return ratioOf(all, ratio, "now", otherSide).map((figure) => ({ ...figure, section, required, target }));
+    const isAgainstJvm = ratio.to.includes("Java");
+    return ratioOf(all, ratio, "now", otherSide).map((figure) => ({
+      ...figure,
+      section,
+      required,
+      target,
+      isAgainstJvm,
+    }));
   };
   const section = "Ratios of the CPU time for a message, and of rates";
   return [

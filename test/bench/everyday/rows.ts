@@ -7,7 +7,7 @@ export interface Row {
   /** Default: TCP. */
   readonly transport?: "WebSocket" | "TLS";
   /** How an order becomes bytes. Default: before the measurement. */
-  readonly value?: "hand" | "hand-zod" | "zod" | "definition" | "avro";
+  readonly value?: "hand" | "hand-zod" | "zod" | "unchecked" | "definition" | "avro";
   /** Sends a union of ten events with dates and bigints instead of orders. */
   readonly events?: true;
   /** The validator of the orders transforms the time and each price. */
@@ -40,6 +40,8 @@ const SLOW = { share: 0.5 } as const;
 const KEYED = { type: "Key_Shared", keyBatches: true } as const;
 const SERVICE = { ...KEYED, partitions: 8, compression: "LZ4" } as const;
 const TYPED_SERVICE = { ...SERVICE, value: "zod", way: "run", concurrency: 10 } as const;
+/** What the Java program does: JSON without a validator, and a loop of `receive`. */
+const JAVAS_WORK = { ...SERVICE, value: "unchecked" } as const;
 const ONE_AT_A_TIME = { window: 1, share: 1 / 30 } as const;
 
 /** The rows run in this order or its reverse, so those that are compared stand close together. */
@@ -69,6 +71,7 @@ export const ROWS = {
   "jsonSchema(definition)": { value: "definition" },
   avroSchema: { value: "avro" },
   "typed service": TYPED_SERVICE,
+  "Java's work": JAVAS_WORK,
   "official, typed service by hand": { ...SERVICE, api: "official", value: "hand-zod" },
   "await each send": ONE_AT_A_TIME,
   "official, await each send": { ...ONE_AT_A_TIME, api: "official" },
@@ -79,6 +82,7 @@ export const ROWS = {
   "newest Node, LZ4": { platform: "newest Node", compression: "LZ4" },
   "newest Node, ZSTD": { platform: "newest Node", compression: "ZSTD" },
   "newest Node, typed service": { ...TYPED_SERVICE, platform: "newest Node" },
+  "newest Node, Java's work": { ...JAVAS_WORK, platform: "newest Node" },
   "Chromium, bytes": { platform: "Chromium", transport: "WebSocket" },
   "Chromium, typed service": { ...TYPED_SERVICE, platform: "Chromium", transport: "WebSocket" },
 } as const satisfies Record<string, Row>;

@@ -54,6 +54,8 @@ public class Everyday {
                         count = Integer.parseInt(step[2]);
                         subscribe(client, topic).close();
                         producer = client.newProducer(SCHEMA).topic(topic).compressionType(CompressionType.LZ4)
+                                // By default, Java leaves entries of up to 4 KiB uncompressed.
+                                .compressionMinMsgBodySize(0)
                                 .batcherBuilder(BatcherBuilder.KEY_BASED)
                                 .batchingMaxPublishDelay(1, TimeUnit.MILLISECONDS).create();
                     }

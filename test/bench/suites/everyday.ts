@@ -11,8 +11,16 @@ import { type Findings, OURS } from "../figures.ts";
 import { type BenchServer, realMissing, startReal } from "../servers.ts";
 
 const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 } };
-const REAL_PLAN: Plan = { messages: 40_000, rounds: 5, warmUp: { rounds: 3, ms: 0 } };
+const REAL_PLAN: Plan = { messages: 40_000, rounds: 9, warmUp: { rounds: 3, ms: 0, untilLevel: true } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
+const REAL_ROWS: readonly RowName[] = [
+  "Java",
+  "Java's work",
+  "newest Node, Java's work",
+  "typed service",
+  "newest Node, typed service",
+  "Go",
+];
 /** In KB. */
 const PAGE_TARGETS: readonly [PageName, number?][] = [
   ["watch$", 90],
@@ -69,14 +77,14 @@ async function onOurServer(context: Context): Promise<Findings> {
 }
 
 const VALIDATION =
-  "Ours checks each order with zod when it sends and when it receives. Java (Schema.JSON, with Jackson) and Go (NewJSONSchema, with encoding/json) check nothing when they send. When they receive, they reject a value that does not fit the type of its field, but accept missing fields.";
+  "Our typed service checks each order with zod when it sends and when it receives, and the rows with Java's work check nothing. Java (Schema.JSON, with Jackson) and Go (NewJSONSchema, with encoding/json) check nothing when they send. When they receive, they reject a value that does not fit the type of its field, but accept missing fields.";
 
 const GO_BATCHES = "The Go client allocates a new LZ4 table of 512 KiB for each key in each batch.";
 
 async function onRealBroker(context: Context): Promise<Findings> {
   const missing = realMissing();
   if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
-  const names = chosen(["Java", "typed service", "Go"], context);
+  const names = chosen(REAL_ROWS, context);
   const remarks: string[] = [];
   const tools = await prepareTools(names, remarks);
   let broker: Promise<BenchServer> | undefined;

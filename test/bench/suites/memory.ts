@@ -87,7 +87,14 @@ async function run({ progress, buildPackages }: Context): Promise<Findings> {
   if (missing !== undefined) return { figures, notes: [`Apache Pulsar skipped: ${missing}`] };
   const real = await idleMb(startReal);
   figures.push({ what, who: "Apache Pulsar", value: real, unit: "MB", more: false });
-  figures.push({ what: "real broker over ours", who: OURS, value: real / ours, unit: "×", target: RATIO });
+  figures.push({
+    what: "real broker over ours",
+    who: OURS,
+    value: real / ours,
+    unit: "×",
+    target: RATIO,
+    isAgainstJvm: true,
+  });
   return { figures, notes: [] };
 }
 

@@ -154,7 +154,7 @@ async function run({ quick, bundles, progress, buildPackages }: Context): Promis
   if (real !== undefined) {
     add("exec to first acknowledged message", "Apache Pulsar", real.firstMs);
     const addLead = (what: string, value: number, target: number): void => {
-      figures.push({ what, who: OURS, value, unit: "×", target });
+      figures.push({ what, who: OURS, value, unit: "×", target, isAgainstJvm: true });
     };
     addLead(
       "real broker over ours",

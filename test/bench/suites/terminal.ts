@@ -51,6 +51,7 @@ async function oneMessage({ serviceUrl }: BenchServer, rounds: number): Promise<
       unit: "×",
       more: false,
       target: TIME_SHARE_MAX,
+      isAgainstJvm: true,
     },
   );
   return { figures, notes: [] };

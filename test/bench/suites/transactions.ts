@@ -73,7 +73,10 @@ function figuresOf(times: ReadonlyMap<string, TransactionTimes>): Figure[] {
   const [ours, real] = [times.get(OURS), times.get(REAL)];
   if (ours === undefined || real === undefined) return figures;
   const value = median(real.whole) / median(ours.whole);
-  return [...figures, { what: "real broker's transaction over ours", who: OURS, value, unit: "×", target: RATIO }];
+  return [
+    ...figures,
+    { what: "real broker's transaction over ours", who: OURS, value, unit: "×", target: RATIO, isAgainstJvm: true },
+  ];
 }
 
 async function measureCompaction(server: BenchServer, { bundles, quick, progress }: Context): Promise<Figure[]> {
