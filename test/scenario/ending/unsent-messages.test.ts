@@ -117,15 +117,18 @@ describe("drained", () => {
     expect(await done(results)).toEqual(["MessageTooBig", { drained: true }]);
   });
 
-  it("stays true if the broker refuses a message while the drain waits for other work", async () => {
-    const s = await start();
-    const finish = await keepBusy(s);
-    const closing = s.client.close(DRAIN);
-    s.t.cluster.faults.failNextSend({ topic: "notes", error: "NotAllowedError" });
-    const [code] = await Promise.all([outcome(s.client.send(notes, "a")), s.t.time.advance(100)]);
-    finish();
-    expect([code, await s.done(closing)]).toEqual(["NotAllowedError", { drained: true }]);
-  });
+  it.each(["NotAllowedError", "ChecksumError"])(
+    "stays true after %s while the drain waits for other work",
+    async (error) => {
+      const s = await start();
+      const finish = await keepBusy(s);
+      const closing = s.client.close(DRAIN);
+      s.t.cluster.faults.failNextSend({ topic: "notes", error });
+      const [code] = await Promise.all([outcome(s.client.send(notes, "a")), s.t.time.advance(100)]);
+      finish();
+      expect([code, await s.done(closing)]).toEqual([error, { drained: true }]);
+    },
+  );
 });
 
 it.each([true, false])(
@@ -159,6 +162,22 @@ describe("a close without drain", () => {
     await t.time.advance(ms);
     waking.release();
     expect(await done(sent)).toBe(code);
+  });
+
+  it.each([
+    [2900, 0],
+    [3100, 1],
+  ])("keeps a consumer open in the same 3 s: after %d ms, its backlog is %d", async (ms, backlog) => {
+    const s = await startResting();
+    const finish = await keepBusy(s);
+    const waking = s.t.cluster.faults.commands.hold("PRODUCER", { topic: s.partition });
+    const sent = outcome(s.client.send(notes, "b", { key: "k" }).then(finish));
+    await s.t.time.advance(50);
+    const closing = s.client.close();
+    await s.t.time.advance(ms);
+    waking.release();
+    expect((await s.done(Promise.all([sent, closing])))[0]).toBe(backlog === 0 ? "resolved" : "AlreadyClosed");
+    expect((await s.t.admin.topics.stats("jobs")).subscriptions.s.msgBacklog).toBe(backlog);
   });
 
   it("does not wait for a waking partition without a message", async () => {

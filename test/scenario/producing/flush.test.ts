@@ -44,6 +44,19 @@ describe("flush", () => {
     expect(await results).toEqual(["NotAllowedError", "resolved", "NotAllowedError"]);
   });
 
+  it("follows the callbacks of its sends, and does not wait for a later message", async () => {
+    const { t, client, done } = await start();
+    await t.admin.topics.createPartitioned("orders", 2);
+    const producer = await done(client.createProducer({ topic: "orders", messageRouter: ({ key }) => Number(key) }));
+    t.cluster.faults.holdReceipt({ topic: "orders-partition-1" });
+    const events = [];
+    void producer.send("a", { key: "0" }).then(async () => events.push(await outcome(Promise.resolve())));
+    void producer.flush().then(() => events.push("flushed"));
+    void outcome(producer.send("later", { key: "1" }));
+    await t.time.advance(100);
+    expect(events).toEqual(["resolved", "flushed"]);
+  });
+
   it("only answers for the messages that were pending at its call", async () => {
     const { t, client, done } = await start();
     await t.admin.topics.createPartitioned("orders", 2);

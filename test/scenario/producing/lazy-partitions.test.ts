@@ -27,9 +27,10 @@ describe("a lazily started partition, while it opens,", () => {
   });
 
   it("lets the messages beyond its limit wait in order with blockIfQueueFull", async () => {
-    const options = { maxPendingMessages: 2, blockIfQueueFull: true };
-    const { t, producer, opening, done, stored } = await withLazyPartition(options, {}, { maxMessageSize: 1000 });
-    const texts = ["a".repeat(2000), "b", "c", "d", "e"];
+    const options = { maxPendingMessages: 2, blockIfQueueFull: true, compressionType: "LZ4" };
+    const { t, producer, opening, done, stored } = await withLazyPartition(options, {}, { maxMessageSize: 10 });
+    // The first message is only too large once the partition has compressed it.
+    const texts = ["abcdefghijklmnop", "b", "c", "d", "e"];
     const sent = Promise.all(texts.map((text) => outcome(producer.send(text))));
     await t.time.advance(100);
     expect(producer.stats().pendingMessages).toBe(2);
@@ -38,12 +39,23 @@ describe("a lazily started partition, while it opens,", () => {
     expect(await stored()).toEqual(texts.slice(1));
   });
 
+  it("gives no memory to a message that is too large", async () => {
+    const { producer, opening, done } = await withLazyPartition(
+      {},
+      { memoryLimitBytes: 1500 },
+      { maxMessageSize: 1000 },
+    );
+    const sent = Promise.all([new Uint8Array(2000), "b"].map((data) => outcome(producer.send(data))));
+    opening.release();
+    expect(await done(sent)).toEqual(["MessageTooBig", "resolved"]);
+  });
+
   it("frees the room of messages that time out", async () => {
     const options = { maxPendingMessages: 1, sendTimeoutMs: 500 };
     const { t, producer, opening, done, stored } = await withLazyPartition(options, { memoryLimitBytes: 1 });
-    const sent = outcome(producer.send("a"));
+    const sent = producer.send("a").catch((error) => error);
     await t.time.advance(500);
-    expect(await sent).toBe("Timeout");
+    expect(await sent).toMatchObject({ code: "Timeout", message: expect.stringContaining("were not sent") });
     opening.release();
     await done(producer.send("b"));
     expect(await stored()).toEqual(["b"]);

@@ -90,6 +90,12 @@ export class ConnectionPool {
     return this.#open.size > 0;
   }
 
+  /** The largest payload that a connected broker accepts, or `Infinity` if none is connected. */
+  get maxMessageSize(): number {
+    const sizes = Array.from(this.#open.keys(), ({ maxMessageSize }) => maxMessageSize);
+    return sizes.length > 0 ? Math.max(...sizes) : Number.POSITIVE_INFINITY;
+  }
+
   /** Returns a slot for a producer or consumer, so that all its commands use the same connection. */
   newSlot(): number {
     return this.#nextSlot++ % this.#options.connectionsPerBroker;

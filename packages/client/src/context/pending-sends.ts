@@ -19,15 +19,12 @@ export interface HeldSends {
 }
 
 export interface FlushedProducer {
+  readonly isConnected: boolean;
+  /** Whether it is connected or waking. */
   readonly isReachable: boolean;
   readonly isIdle: boolean;
+  readonly sends: readonly { whenAwake(): Promise<unknown> | undefined }[];
   flushPartitions(): Promise<void>;
-}
-
-/** The values that wait in `sendTo`. */
-export interface HeldValues extends HeldSends {
-  /** Whether their producer is connected or waking. */
-  readonly isReachable: boolean;
 }
 
 /** All messages of a client that are not stored yet. */
@@ -35,10 +32,10 @@ export class PendingSends {
   /** The messages of `client.send`. */
   sender: HeldSends | undefined;
   /** The subscribers of `sendTo` that hold values. */
-  readonly streams: Set<HeldValues> = new Set();
+  readonly streams: Set<HeldSends> = new Set();
   /** Above 0 while a message of the application is neither stored nor rejected. */
   unsettled = 0;
-  /** Rises whenever a message of the application times out, or is cut off by a close. */
+  /** Rises whenever a message of the application times out or is cut off by a close, and for a commit without a result. */
   cutOffs = 0;
   readonly #clock: Clock;
   readonly #producers: () => readonly FlushedProducer[];
@@ -71,12 +68,20 @@ export class PendingSends {
 
   /** Whether a message is on its way, and has a connection or waits for its first one. */
   get isMoving(): boolean {
-    return this.sender?.isHolding === true || this.storing().length > 0;
+    return (
+      this.sender?.isHolding === true || this.#producers().some(({ isReachable, isIdle }) => isReachable && !isIdle)
+    );
   }
 
-  /** Returns the producers that wait for receipts, and are connected or waking. */
+  /** Gives the partitions that are opening or waking their time at the client's close. Returns `undefined` if there are none. */
+  whenAwake(): Promise<unknown> | undefined {
+    const waits = this.#producers().flatMap(({ sends }) => sends.flatMap((partition) => partition.whenAwake() ?? []));
+    return waits.length > 0 ? Promise.all(waits) : undefined;
+  }
+
+  /** Returns the connected producers that wait for receipts. */
   storing(): FlushedProducer[] {
-    return this.#producers().filter(({ isReachable, isIdle }) => isReachable && !isIdle);
+    return this.#producers().filter(({ isConnected, isIdle }) => isConnected && !isIdle);
   }
 
   /** Resolves with whether the brokers have stored all messages so far. Never rejects. */
@@ -97,6 +102,6 @@ function isCutOff(error: PulsarError): boolean {
   // A send that times out while it waits for room gets one of these codes too.
   if (error.code === "ProducerQueueIsFull" || error.code === "MemoryBufferIsFull")
     return outageOf(error, true) !== undefined;
-  // The client retries other passing errors until a time limit ends.
-  return error.retryable || error.code === "AlreadyClosed";
+  // Apart from a wrong checksum, the client retries passing errors until a time limit ends.
+  return (error.retryable && error.code !== "ChecksumError") || error.code === "AlreadyClosed";
 }

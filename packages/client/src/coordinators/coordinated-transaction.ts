@@ -144,7 +144,8 @@ export class CoordinatedTransaction implements Transaction {
       });
     } catch (cause) {
       if (!mayHaveCommitted) throw cause;
-      const detail = `${this} may have committed, because the answer was lost; repeat the work only if that is harmless`;
+      this.#coordinators.onUnknownOutcome();
+      const detail = `${this} may have committed, but the cluster has not confirmed that; repeat the work only if that is harmless`;
       throw new PulsarError("TransactionOutcomeUnknown", detail, { cause });
     }
   }
@@ -156,13 +157,13 @@ export class CoordinatedTransaction implements Transaction {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** Calls `onUnanswered` if a request to commit was written and got no answer. */
-  async commitNow(onUnanswered?: () => void): Promise<void> {
+  /** Calls `onDoubt` if a request to commit has failed, but can have taken effect. */
+  async commitNow(onDoubt?: () => void): Promise<void> {
     this.#throwIfNotOpen();
     this.#state = "COMMITTING";
     await this.#settled();
     const failure = this.#failure;
-    if (failure === undefined) return this.#end("COMMIT", onUnanswered);
+    if (failure === undefined) return this.#end("COMMIT", onDoubt);
     await this.#end("ABORT");
     throw new PulsarError(
       "TransactionHasFailedOperation",
@@ -330,10 +331,10 @@ export class CoordinatedTransaction implements Transaction {
     return joined;
   }
 
-  async #end(action: "COMMIT" | "ABORT", onUnanswered?: () => void): Promise<void> {
+  async #end(action: "COMMIT" | "ABORT", onDoubt?: () => void): Promise<void> {
     this.#timer.cancel();
     try {
-      await this.#awaited(this.#coordinators.end(this.id, action, onUnanswered));
+      await this.#awaited(this.#coordinators.end(this.id, action, onDoubt));
       this.#state = action === "COMMIT" ? "COMMITTED" : "ABORTED";
       this.#notify(action === "COMMIT" ? "committed" : "aborted");
     } catch (error) {

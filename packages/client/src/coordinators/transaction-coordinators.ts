@@ -82,8 +82,13 @@ export class TransactionCoordinators {
     }));
   }
 
-  /** Commits or aborts a transaction. Calls `onUnanswered` for each request that was written and got no answer. */
-  async end(id: TransactionId, action: "COMMIT" | "ABORT", onUnanswered?: () => void): Promise<void> {
+  /** Records that a commit of the application has ended without a known result, which a drain must not call complete. */
+  onUnknownOutcome(): void {
+    this.#context.sends.cutOffs++;
+  }
+
+  /** Commits or aborts a transaction. Calls `onDoubt` for each failed request that can have taken effect. */
+  async end(id: TransactionId, action: "COMMIT" | "ABORT", onDoubt?: () => void): Promise<void> {
     let requests = 0;
     const make = (requestId: number): ClientCommand => {
       requests++;
@@ -97,7 +102,9 @@ export class TransactionCoordinators {
         const { code, serverError } = toPulsarError(error);
         // A coordinator forgets a transaction as soon as it has ended.
         if (action === "ABORT" && earlier > 0 && code === "TransactionNotFound") return;
-        if (requests > earlier && serverError === undefined) onUnanswered?.();
+        // A coordinator of Apache Pulsar that is being unloaded reports that, although it can have finished the transaction.
+        const isUnanswered = requests > earlier && serverError === undefined;
+        if (isUnanswered || code === "TransactionCoordinatorNotFound") onDoubt?.();
         throw error;
       }
     });

@@ -261,13 +261,21 @@ describe("the end of a transaction", () => {
   it.each([
     ["TransactionNotFound", ["drop", ServerError.TransactionNotFound]],
     ["InvalidTxnStatus", ["drop", ServerError.ServiceNotReady, ServerError.InvalidTxnStatus]],
+    ["InvalidTxnStatus", [ServerError.TransactionCoordinatorNotFound, ServerError.InvalidTxnStatus]],
     ["ConnectionClosed", ["drop"]],
     ["Timeout", ["silence"]],
-  ])("is unknown if a commit got no answer, and the last error is %s", async (code, answers) => {
+  ])("is unknown if a commit may have taken effect, and the last error is %s", async (code, answers) => {
     const { transaction, result } = await endingWith(...answers);
     const error = await result(transaction.commit());
     expect(error).toMatchObject({ code: "TransactionOutcomeUnknown", retryable: false, cause: { code } });
     expect(transaction.state).toBe("ERROR");
+  });
+
+  it("makes a drain incomplete if it is unknown", async () => {
+    const { client, transaction, result } = await endingWith("drop", ServerError.TransactionNotFound);
+    const closing = client.close({ drain: true });
+    await result(transaction.commit());
+    expect(await closing).toEqual({ drained: false });
   });
 
   it("is a commit if the repeated request is confirmed", async () => {

@@ -235,19 +235,12 @@ describe("a stream of messages to send", () => {
       runtime,
     );
     const { promise, resolve: pass } = deferred();
-    const stream = {
-      isHolding: true,
-      isReachable: true,
-      isStoring: true,
-      passed: 0,
-      whenPassed: () => promise,
-      ...fields,
-    };
+    const stream = { isHolding: true, isStoring: true, passed: 0, whenPassed: () => promise, ...fields };
     core.context.sends.streams.add(stream);
     return { clock, core, stream, pass };
   }
 
-  it.each([{ isHolding: false }, { isReachable: false }])("does not hold a close if it has %j", async (fields) => {
+  it.each([{ isHolding: false }, { isStoring: false }])("does not hold a close if it has %j", async (fields) => {
     const f = await withStream(fields);
     await closedIn(f, 0, f.core.close());
   });

@@ -207,22 +207,27 @@ export class Shutdown {
   /** Resolves once the pending sends are stored, or no receipt has come for a short time. */
   #whenSent(): Promise<unknown> {
     const { sends, memoryLimit } = this.#parts.context;
-    this.#sent ??= this.#passOn(true).then(() =>
-      this.#whileMoving({
-        get passed(): number {
-          return memoryLimit.storedEntries;
-        },
-        isStoring: false,
-        whenPassed: () => sends.flushProducers(sends.storing()),
-      }),
-    );
+    this.#sent ??= this.#passOn(true)
+      .then(() => sends.whenAwake())
+      .then(() =>
+        this.#whileMoving({
+          get passed(): number {
+            return memoryLimit.storedEntries;
+          },
+          isStoring: false,
+          whenPassed: () => sends.flushProducers(sends.storing()),
+        }),
+      );
     return this.#sent;
   }
 
   /** Lets the messages that wait for a producer reach it. A stream whose producer has no connection cannot move. */
   async #passOn(withStreams: boolean): Promise<void> {
-    const { sender, streams } = this.#parts.context.sends;
-    const all = [sender ?? [], withStreams ? [...streams].filter(({ isReachable }) => isReachable) : []].flat();
+    const { sends } = this.#parts.context;
+    const { sender, streams } = sends;
+    const awake = withStreams && streams.size > 0 ? sends.whenAwake() : undefined;
+    if (awake !== undefined) await awake;
+    const all = [sender ?? [], withStreams ? [...streams].filter(({ isStoring }) => isStoring) : []].flat();
     await Promise.all(
       all.map(async (held) => {
         if (held.isHolding && !this.#stalled.has(held) && !(await this.#whileMoving(held))) this.#stalled.add(held);

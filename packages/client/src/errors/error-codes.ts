@@ -151,7 +151,8 @@ export type ClientErrorCode =
    */
   | "TransactionHasFailedOperation"
   /**
-   * The answer to a commit was lost, so the transaction may have committed. The cluster cannot tell afterwards.
+   * The answer to a commit was lost, or its coordinator has moved meanwhile. The transaction may have committed, and the
+   * cluster cannot tell afterwards.
    * @retry no
    * @remedy Repeat the work only if that is harmless: acknowledge the input in the transaction, or give the work an id that
    * consumers check. `cause` has the last error.
@@ -310,7 +311,8 @@ export type ServerErrorName =
   /**
    * The coordinator does not know the transaction, usually because it has timed out.
    * @retry no
-   * @remedy Repeat the work in a new transaction.
+   * @remedy Repeat the work in a new transaction. Apache Pulsar can also give this answer to a commit that succeeds while
+   * its coordinator is unloaded, so make the repetition harmless, as for `TransactionOutcomeUnknown`.
    */
   | "TransactionNotFound"
   /**

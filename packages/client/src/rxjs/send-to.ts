@@ -1,6 +1,6 @@
 import { isBytes, isThenable, type TimeLimit } from "@pulsewire/runtime";
 import { isObservable, Observable, type OperatorFunction, type Subscriber, type Subscription, throwError } from "rxjs";
-import type { HeldValues } from "../context/pending-sends.ts";
+import type { HeldSends } from "../context/pending-sends.ts";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { Changes } from "../kit/changes.ts";
 import { isOwnClient } from "../kit/own-client.ts";
@@ -37,14 +37,7 @@ export type Sendable<T = Uint8Array> = ProducerMessage<T> | BareMessage<T>;
 type Throttling = Partial<
   Pick<
     TopicProducer,
-    | "maxPendingMessages"
-    | "isReachable"
-    | "whenRoom"
-    | "limitWaitForRoom"
-    | "sendLate"
-    | "hold"
-    | "warnings"
-    | "holdingStreams"
+    "maxPendingMessages" | "whenRoom" | "limitWaitForRoom" | "sendLate" | "hold" | "warnings" | "holdingStreams"
   >
 >;
 
@@ -108,7 +101,7 @@ function snapshotOfSendable<T>(producer: Throttling, message: Sendable<T>): Snap
   return () => copy;
 }
 
-class Sending<T> implements HeldValues {
+class Sending<T> implements HeldSends {
   passed = 0;
   readonly #changes = new Changes();
   readonly #producer: Producer<T>;
@@ -147,10 +140,6 @@ class Sending<T> implements HeldValues {
     return this.#producer.isConnected;
   }
 
-  get isReachable(): boolean {
-    return (this.#producer as Throttling).isReachable ?? this.isStoring;
-  }
-
   async whenPassed(): Promise<boolean> {
     const all = this.passed + this.#waiting.length - this.#next;
     await this.#changes.until(() => this.passed >= all || this.#to.closed);
@@ -158,7 +147,7 @@ class Sending<T> implements HeldValues {
   }
 
   /** The streams that a closing client waits for. */
-  get #streams(): Set<HeldValues> | undefined {
+  get #streams(): Set<HeldSends> | undefined {
     return (this.#producer as Throttling).holdingStreams;
   }
 
