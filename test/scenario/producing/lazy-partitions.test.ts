@@ -2,7 +2,7 @@ import { PulsarClient } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
-import { LAZY, outcome, PLACES, start } from "./waiting-places.ts";
+import { LAZY, outcome, SCALABLE, start } from "./waiting-places.ts";
 
 async function withLazyPartition(options = {}, clientOptions = {}, settings = {}) {
   const s = await start(clientOptions, settings);
@@ -116,9 +116,10 @@ it("a partition that is opening takes no message of a transaction to another clu
   expect((await west.messages("orders")).map((message) => message.text())).toEqual(["b"]);
 });
 
-it("a segment counts the memory of its messages while it opens", async () => {
+it("a segment stores a first burst beyond the memory limit, because its topic has no grace for bursts", async () => {
   const { t, client, done } = await start({ memoryLimitBytes: 2 });
-  const { producer, message } = await done(PLACES["its segment"](t, client, {}));
-  const sent = range(3).map(() => outcome(producer.send(message)));
-  expect(await sent[2]).toBe("MemoryBufferIsFull");
+  await t.admin.request("PUT", "/admin/v2/scalable/public/default/orders?numInitialSegments=2");
+  const producer = await done(client.createProducer({ topic: SCALABLE }));
+  const sent = range(3).map(() => outcome(producer.send("a", { key: "b" })));
+  expect(await done(Promise.all(sent))).toEqual(Array(3).fill("resolved"));
 });

@@ -1,7 +1,6 @@
 import type { Clock } from "@pulsewire/runtime";
-import { type PulsarError, toPulsarError } from "../errors/errors.ts";
+import { isRefusal, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { outageOf } from "../errors/outage.ts";
-import { isRefusal } from "./retry-timer.ts";
 
 /** Time in ms for which a failed attempt to connect counts. An unready service may get no request that tries again. */
 const UNREACHABLE_MS = 60_000;

@@ -1,5 +1,5 @@
 import { Backoff, type Timer, type TimerOptions } from "@pulsewire/runtime";
-import { ConnectionError, type PulsarError } from "../errors/errors.ts";
+import { isRefusal, type PulsarError } from "../errors/errors.ts";
 import type { ClientContext } from "./client-context.ts";
 
 /** The longest delay in ms while a call of the application waits. */
@@ -94,9 +94,4 @@ export class RetryTimer {
   hurry(isFirst = false): void {
     this.#shorten?.(isFirst ? AWAITED_MS_MAX : this.#awaitedMsMax());
   }
-}
-
-/** Returns whether a broker has accepted the connection, and has answered the request with an error. */
-export function isRefusal(error: PulsarError): boolean {
-  return !(error instanceof ConnectionError) && error.code !== "Timeout" && error.code !== "AuthenticationError";
 }

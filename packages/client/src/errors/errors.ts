@@ -215,6 +215,11 @@ export function switchedError(): PulsarError {
   );
 }
 
+/** Returns whether a broker has accepted the connection, and has answered the request with an error. */
+export function isRefusal(error: PulsarError): boolean {
+  return !(error instanceof ConnectionError) && error.code !== "Timeout" && error.code !== "AuthenticationError";
+}
+
 /** Returns whether a topic or partition does not exist. Only its text tells Pulsar's error for a partition from a limit. */
 export function isMissingTopic({ code, message }: PulsarError): boolean {
   const texts = /Partition metadata not found|Found partitioned metadata|Illegal topic partition name/;

@@ -14,6 +14,7 @@ import {
   type StoredEntriesQuery,
 } from "../producing/partition/partition-producer.ts";
 import { sendLimit } from "../producing/partition/send-limit.ts";
+import { SendLine } from "../producing/send-line.ts";
 import type { Segment } from "./layout.ts";
 import { storedEntries } from "./stored-entries.ts";
 
@@ -55,6 +56,8 @@ export class SegmentSender {
   readonly #options: SegmentSenderOptions;
   #producer: PartitionProducer;
   #opening: Promise<void> | undefined;
+  /** The messages that wait until the producer is open. */
+  readonly #line: SendLine;
   #next = 0;
   /** The number of messages that have a place and are neither settled nor held. */
   #unsettled = 0;
@@ -65,6 +68,7 @@ export class SegmentSender {
   constructor(segment: Segment, options: SegmentSenderOptions) {
     this.segment = segment;
     this.#options = options;
+    this.#line = new SendLine(options.context, options.options, "their segment");
     this.#limit = sendLimit(options.context.runtime.clock, options.options.sendTimeoutMs, () => this.#expire());
     this.#producer = this.#newProducer();
   }
@@ -115,9 +119,7 @@ export class SegmentSender {
       return id;
     }
     const sinceMs = this.#limit.add(waitedMs);
-    // The producer connects for its first message.
-    void this.open();
-    return this.#producer.send(message, waitedMs).then(
+    return this.#pass(message, waitedMs).then(
       (id) => {
         this.#onSettled();
         return id;
@@ -128,8 +130,9 @@ export class SegmentSender {
 
   /** Sends the open batches. */
   flush(): void {
+    const flush = (): Promise<void> => this.#producer.flush();
     // Ignore the failure here. Each send's own promise reports it.
-    this.#producer.flush().catch(ignoreFailure);
+    (this.#isReady ? flush() : this.#line.whenLeft().then(flush)).catch(ignoreFailure);
   }
 
   /** Called when the layout shows that the segment is sealed. */
@@ -159,6 +162,17 @@ export class SegmentSender {
     await this.#producer.close();
     // The producer of a sealed segment can still be checking which messages were stored.
     this.#producer.rejectPending(error);
+  }
+
+  /** Whether the producer is open and has received all messages that waited for it. */
+  get #isReady(): boolean {
+    return this.#producer.opened && this.#line.isEmpty;
+  }
+
+  /** Passes a message to the producer, and connects it for its first message. */
+  #pass(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
+    if (this.#isReady) return this.#producer.send(message, waitedMs);
+    return this.#line.enter(this.open(), waitedMs, (totalMs) => this.#producer.send(message, totalMs));
   }
 
   #newProducer(): PartitionProducer {

@@ -48,7 +48,7 @@ export class EntryEncoder {
     }
   }
 
-  tooBig(bytes: number, bytesMax: number): PulsarError {
+  tooBig(bytes: number, bytesMax: number = this.#options.wire.maxMessageSize): PulsarError {
     const { topic } = this.#options;
     const detail = `a message for ${topic} has ${bytes} bytes, and the limit is ${bytesMax}`;
     return new PulsarError("MessageTooBig", detail);
@@ -72,7 +72,7 @@ export class EntryEncoder {
     const chunkBytes = this.#chunkBytes(send);
     // Split a large message into chunks. A batch cannot be split.
     if (chunkBytes !== undefined && body.length > chunkBytes) this.#encrypt(send, body, chunkBytes);
-    else if (body.length > maxMessageSize) this.#options.queue.drop(send, this.tooBig(body.length, maxMessageSize));
+    else if (body.length > maxMessageSize) this.#options.queue.drop(send, this.tooBig(body.length));
     else this.#encrypt(send, body, body.length);
   }
 
