@@ -96,6 +96,8 @@ class OpeningSource implements PartitionSource {
   #failure: { readonly error: PulsarError; readonly sinceMs: number } | undefined;
   readonly opening: Set<PartitionConsumer> = new Set();
   readonly readers: Map<number, PartitionConsumer> = new Map();
+  /** The later partitions whose first subscription is pending or has failed. */
+  readonly #unopened = new WeakSet<PartitionConsumer>();
   readonly #openedAtMs: number;
   readonly #ackTimer: FlushTimer | undefined;
   #closed = false;
@@ -215,8 +217,12 @@ class OpeningSource implements PartitionSource {
 
   positions(): Positions {
     const positions = new Map(this.topics.positions?.());
-    for (const [index, { readUpTo }] of this.readers) {
+    for (const [index, partition] of this.readers) {
+      const { readUpTo } = partition;
       if (this.topics.isPartial && (!positions.has(index) || isAtEnd(positions.get(index)))) continue;
+      // Such a partition may not exist: a broker reports a deleted topic as one without partitions. A reader that resumes
+      // would report it as replaced. Without an entry, that reader starts at the first message too.
+      if (!this.topics.isPartial && this.#unopened.has(partition) && readUpTo === AT_EARLIEST) continue;
       // A listener can run while the broker of another partition has yet to say where `latest` is.
       positions.set(index, isAtEnd(readUpTo) ? { kind: "time", timestampMs: this.#openedAtMs } : readUpTo);
     }
@@ -262,8 +268,10 @@ class OpeningSource implements PartitionSource {
 
   /** Opens a partition. If that fails, a later check tries again. */
   async #openLater(found: Partition, partition: PartitionConsumer): Promise<PartitionConsumer | "taken" | "failed"> {
+    this.#unopened.add(partition);
     try {
       await partition.open();
+      this.#unopened.delete(partition);
       return partition;
     } catch (error) {
       if (this.#isTaken(found, toPulsarError(error))) return "taken";
