@@ -48,7 +48,7 @@ export class Trouble {
     return {
       ...KEYS,
       getPrivateKey: (name, metadata) =>
-        this.#meets("key store") ? Promise.reject(new Failure("fetch failed")) : getPrivateKey(name, metadata),
+        this.#isRefusedBy("key store") ? Promise.reject(new Failure("fetch failed")) : getPrivateKey(name, metadata),
     };
   }
 
@@ -74,7 +74,7 @@ export class Trouble {
 
   #answerFor(command: Command): Command {
     const { type, body } = command;
-    if (type === CommandType.GET_SCHEMA_RESPONSE && this.#meets("registry")) {
+    if (type === CommandType.GET_SCHEMA_RESPONSE && this.#isRefusedBy("registry")) {
       const { requestId } = body;
       const errorCode = this.#world.plan.isUnclear ? ServerError.UnknownError : ServerError.ServiceNotReady;
       return { type, body: { requestId, errorCode, errorMessage: "no registry" } };
@@ -87,6 +87,15 @@ export class Trouble {
       };
     }
     return command;
+  }
+
+  /** Returns whether a request to a service fails now, and records the first success after its trouble. */
+  #isRefusedBy(service: "key store" | "registry"): boolean {
+    if (this.#meets(service)) return true;
+    const { plan, nowMs } = this.#world;
+    const worker = this.#worker;
+    if (plan.trouble === service && worker.troubledMs < NEVER) worker.servedMs = Math.min(worker.servedMs, nowMs);
+    return false;
   }
 
   #meets(kind: TroubleKind): boolean {

@@ -36,6 +36,8 @@ export interface WorkerRecord {
   stoppedMs: number;
   /** When it first met the trouble of the plan. */
   troubledMs: number;
+  /** When the key store or the registry first served it again after that. */
+  servedMs: number;
   readonly calls: Call[];
   readonly hasProbe: boolean;
   readonly probes: Probe[];

@@ -32,6 +32,7 @@ export abstract class Worker {
       frozenMs: NEVER,
       stoppedMs: NEVER,
       troubledMs: NEVER,
+      servedMs: NEVER,
       calls: [],
       hasProbe: world.plan.probe !== undefined && takesBreaker(way),
       probes: [],

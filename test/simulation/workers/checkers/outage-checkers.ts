@@ -167,8 +167,9 @@ function stalledJob(history: WorkerHistory, worker: WorkerRecord, atMs: number):
   const progresses = worker.calls.some(
     ({ fate, startMs, endMs }) => fate !== "refused" && [startMs, endMs].some((ms) => ms > fromMs && ms <= atMs),
   );
-  // After a pause, the first batch has to collect its messages.
-  if (progresses || resumedMs(worker, atMs) > atMs - IDLE_MS) return undefined;
+  // After a pause, or a wait for a key or a schema, the first batch has to collect its messages.
+  const hasJustResumed = [resumedMs(worker, atMs), worker.servedMs].some((ms) => ms > atMs - IDLE_MS && ms <= atMs);
+  if (progresses || hasJustResumed) return undefined;
   return waiting[0];
 }
 
