@@ -125,7 +125,8 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       "A new connection can lead to another cluster, so a consumer reads its last entry through a temporary subscription. " +
       "An unload costs nothing.",
     against: [V1, V2],
-    allows({ plan, candidate }) {
+    allows(runs) {
+      const { plan, candidate } = runs;
       const places = handlesOf(plan, ["worker"]) * partitionsOf(plan);
       const returns = places * cutsOf(plan);
       const checks = Math.min((plan.day.retention === "default" ? 3 : 1) * returns, checksOf(candidate, SUBSCRIPTION));
@@ -137,6 +138,9 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
         "longest delay ms": returns > 0 && plan.day.partitions > 0 ? 250 : 0,
         // The checks change the order in which two consumers return, and so which of them needs a partition's schema.
         "GET_SCHEMA requests": handlesOf(plan, ["worker"]) > 1 ? partitionsOf(plan) * cutsOf(plan) : 0,
+        // That order also decides which of them gets a batch with several keys, and each consumer warns of that once.
+        warnings:
+          returns > 0 ? Math.min(handlesOf(plan, ["worker"]) - 1, loggedMore(runs, /batch with several keys/)) : 0,
         "needless dispatched bytes": bytesOf(rereadBy(candidate, SUBSCRIPTION).filter(isCheck).slice(0, returns)),
       };
     },
@@ -206,16 +210,20 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
     reason:
       "The log reports each failed attempt, each dead letter, and the start, the duration and the end of a long wait.",
     against: [V1],
-    allows({ plan, baseline, candidate }) {
+    allows(runs) {
+      const { plan, baseline, candidate } = runs;
       const stalls = logged(candidate, STALL);
       const letters = logged(candidate, /is now a dead letter/);
-      const stallsMax = 6 * handlesOf(plan) * plan.day.events.length;
-      const failures = logged(candidate, /the handler failed/) - logged(baseline, /the handler failed/);
+      // A failed check for new partitions is repeated, and each one tries for about 30 s.
+      const checksMax = handlesOf(plan, ["worker", ...READERS]) * Math.floor(baseline.unreachableMs / 30_000);
+      const checks = Math.min(checksMax, loggedMore(runs, /cannot check for new/));
+      const stallsMax = 6 * handlesOf(plan) * plan.day.events.length + checks;
+      const failures = loggedMore(runs, /the handler failed/);
       const failuresMax = count(
         baseline.parts.flatMap(({ orders }) => orders),
         ({ id }) => isPoison(id),
       );
-      const ofHandlers = Math.min(letters, baseline.deadLetters.length) + Math.max(0, Math.min(failures, failuresMax));
+      const ofHandlers = Math.min(letters, baseline.deadLetters.length) + Math.min(failures, failuresMax);
       return { warnings: Math.min(stalls, stallsMax) + ofHandlers };
     },
   },
@@ -244,11 +252,15 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
       const places = handlesOf(plan, ["worker", ...READERS]) * partitionsOf(plan);
       // A backoff from 100 ms makes 9 attempts in the rate's period.
       const attempts = 12 * places;
+      // A worker that goes on stores more dead letters. Its producer has reconnected, so it registers their schema again.
+      const letters =
+        plan.program.topicsAs === "definitions" ? candidate.deadLetters.length - baseline.deadLetters.length : 0;
       return {
         "LOOKUP requests": attempts * plan.day.brokers,
         "SUBSCRIBE requests": attempts,
         "PARTITIONED_METADATA requests": 3 * handlesOf(plan),
         "GET_SCHEMA requests": 2 * places,
+        "GET_OR_CREATE_SCHEMA requests": Math.min(letters, handlesOf(plan, ["worker"]) * interruptionsOf(plan)),
         // A failed stream closes its own consumer, so these releases report ready without one. The rate lasts 40 s more.
         "unready ms": hasWay(plan, "switched") ? 40_000 : 0,
         warnings: Math.min(attempts, logged(candidate, /subscribe rate|disconnected|has ended after/)),
@@ -269,7 +281,7 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
           lookups * (handlesOf(plan) * partitionsOf(plan) + letterProducers) + producers * plan.day.brokers,
         "PRODUCER requests": producers,
         connections: lookups * (plan.day.brokers - 1),
-        "longest delay ms": lookups > 0 ? 100 : 0,
+        "longest delay ms": lookups + producers > 0 ? 100 : 0,
       };
     },
   },
@@ -419,6 +431,11 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 
 function logged({ warnings }: Observations, pattern: RegExp): number {
   return count(warnings, (text) => pattern.test(text));
+}
+
+/** Returns how many more of these warnings the candidate has logged than the baseline, or 0. */
+function loggedMore({ baseline, candidate }: Runs, pattern: RegExp): number {
+  return Math.max(0, logged(candidate, pattern) - logged(baseline, pattern));
 }
 
 /** Counts the lines about starts, and those about ends, for each topic and its producer or subscription. */
