@@ -132,6 +132,20 @@ describe("consumer.close({ drain: true })", () => {
     },
   );
 
+  it("resolves with drained: false if only one of its topics may have lost acknowledgements", async () => {
+    const f = await start({ topic: undefined, topics: ["a", "b"], type: "Shared", acknowledgmentGroupTimeMs: 0 });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.consumer.acknowledge(await f.consumer.receive());
+    await f.settle();
+    f.broker.on(CommandType.CLOSE_CONSUMER, () => {
+      f.broker.connection.drop();
+      return true;
+    });
+    const closing = f.consumer.close({ drain: true });
+    await f.clock.advance(5000);
+    expect(await closing).toEqual({ drained: false });
+  });
+
   it.each([
     ["in the middle of a batch", true, ["a"], "0/6"],
     ["after its batch if the broker would redeliver all of it", false, ["a", "b", "c"], "0"],
