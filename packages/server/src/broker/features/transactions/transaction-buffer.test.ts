@@ -1,7 +1,7 @@
 import { encodeEntry } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import type { ManagedLedger, Position } from "../../../managed-ledger/index.ts";
-import { StorageFixture } from "../../../managed-ledger/storage-fixture.ts";
+import { appendMany, StorageFixture } from "../../../managed-ledger/storage-fixture.ts";
 import { parseSettings } from "../../settings/broker-settings.ts";
 import { TransactionBuffer } from "./transaction-buffer.ts";
 
@@ -78,4 +78,26 @@ it("remembers aborted and open transactions after the topic is truncated", async
   const restored = await open(storage, next);
   expect(restored.isAborted(await next.readEntry(positions.at(-1)))).toBe(true);
   expect(restored.counts.ongoing).toBe(1);
+});
+
+it("hides the messages of an aborted transaction until the last of their ledgers is deleted", async () => {
+  const storage = await StorageFixture.start();
+  const ledger = await storage.open({ maxEntriesPerLedger: 10, minRolloverMs: 0 });
+  const subscription = await ledger.openCursor("s");
+  const buffer = await open(storage, ledger);
+  const positions: Position[] = [];
+  for (let i = 0; i < 12; i++) positions.push(await publish(ledger, buffer, 1));
+  await buffer.end({ mostSigBits: 0, leastSigBits: 1 }, "abort");
+  const deleteUpTo = async (position: Position) => {
+    subscription.acknowledgeCumulative(position);
+    await subscription.flush();
+    await buffer.snapshots.update();
+    await ledger.trim();
+    await buffer.snapshots.save();
+  };
+  await deleteUpTo(positions[10]);
+  expect(ledger.firstPosition).toEqual(positions[10]);
+  expect(buffer.isAborted(await ledger.readEntry(positions[11]))).toBe(true);
+  await deleteUpTo((await appendMany(ledger, 10)).at(-1));
+  expect(buffer.abortedStored).toBe(0);
 });
