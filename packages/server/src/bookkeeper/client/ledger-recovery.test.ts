@@ -419,3 +419,22 @@ test("a recovery that replaces a bookie stores the new fragment only with the cl
   expect(put).toHaveBeenCalledOnce();
   expect(spare.storage.storedBytes).toBe(4);
 });
+
+test("a recovery keeps the entries of earlier fragments, even if their bookies no longer have them all", async () => {
+  const fixture = await BookKeeperFixture.start(6);
+  const writer = await fixture.node().bookkeeper.createLedger({ ensembleSize: 3, writeQuorum: 2, ackQuorum: 2 });
+  const recorder = new Recorder();
+  for (let i = 0; i < 3; i++) writer.append(bytesOf(`e${i}`), recorder);
+  await fixture.clock.settle();
+  writer.abandon();
+  // The writer has replaced all bookies, and has crashed before it could send them an entry.
+  const { ledgers } = fixture.node().bookkeeper;
+  const ledger = await ledgers.read(writer.ledgerId);
+  const [first] = ledger.metadata.fragments;
+  const others = fixture.bookies.map(({ id }) => id).filter((id) => !first.bookies.includes(id));
+  await ledgers.update(ledger, { ...ledger.metadata, fragments: [first, { firstEntryId: 3, bookies: others }] });
+  const holders = writeSetOf(ledger.metadata, 0);
+  for (const { id, storage } of fixture.bookies) if (holders.includes(id)) await storage.delete(writer.ledgerId);
+  const reader = await fixture.node().bookkeeper.openLedger(writer.ledgerId);
+  expect([recorder.added, reader.lastConfirmed]).toEqual([[0, 1, 2], 2]);
+});
