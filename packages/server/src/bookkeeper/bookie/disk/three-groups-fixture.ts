@@ -1,4 +1,4 @@
-import { add, entriesOf, StorageFixture } from "./storage-fixture.ts";
+import { add, entriesOf, StorageFixture, textsFrom, textsOf } from "./storage-fixture.ts";
 
 export const FIRST_JOURNAL: string = "journal/0000000001.journal";
 /** Size of the header of a journal file. The header is followed by groups, which consist of a head and records. */
@@ -21,3 +21,20 @@ export function withoutRoom(bytes: Uint8Array): Uint8Array {
 
 export const GROUP: number = HEAD + 2 * RECORD;
 export const startOf = (group: number): number => HEADER + group * GROUP;
+
+/** The entry log that contains the three groups after a checkpoint. */
+export const LOG: string = "entry-logs/0000000001.log";
+/** The texts of the three groups. */
+export const ALL: string[] = [1, 2, 3].flatMap((ledgerId) => textsFrom(ledgerId, 0, 1));
+
+/** Reads the entries of the three groups. */
+export async function allOf({ storage }: StorageFixture): Promise<string[]> {
+  return (await Promise.all([1, 2, 3].map((ledgerId) => textsOf(storage, ledgerId, 0, 1)))).flat();
+}
+
+export const LOG_ACCIDENTS: Record<string, (fixture: StorageFixture) => Promise<void>> = {
+  "is deleted": ({ disk }) => disk.remove(LOG),
+  "is cut": (fixture) => fixture.rewrite(LOG, (bytes) => bytes.slice(0, 100)),
+  "has a changed payload": (fixture) => fixture.flipByte(LOG, HEADER + HEAD),
+  "has a changed head": (fixture) => fixture.flipByte(LOG, HEADER + 20),
+};
