@@ -164,3 +164,26 @@ it("a search fails if the confirming entry is unreadable for another reason", as
   const log = { ...logOf([[10], []]), readEntry: () => Promise.reject(new OffloadError("StorageUnavailable", "down")) };
   await expect(findNewestBefore(log, 150)).rejects.toThrow("StorageUnavailable");
 });
+
+it("a search fails if a ledger after an archived one is unreadable for another reason", async () => {
+  const log = logOf([[10, 20], [110], [210]], { archived: [0] });
+  const readEntry = (position) =>
+    position.ledgerId === 0 ? log.readEntry(position) : Promise.reject(new OffloadError("AccessDenied", "no"));
+  await expect(findNewestExpired({ ...log, readEntry }, EARLIEST_POSITION, 15)).rejects.toThrow("AccessDenied");
+});
+
+it("a search finds the oldest readable ledger among many archived ones, whichever it is", async () => {
+  // The producer's clock is behind, so the close times of the archived ledgers prove nothing.
+  const times = [[1], [2], [3], [4], [5], [6], [7], [8]];
+  for (let readable = 1; readable < 7; readable++) {
+    const log = logOf(times, { archived: [...Array(readable).keys()] });
+    for (const ledger of log.list.slots) ledger.offload = { complete: true, bookkeeperDeleted: true };
+    expect(await findNewestBefore(log, readable + 1.5)).toEqual(at(readable, 0));
+  }
+});
+
+it("expiry skips lost entries directly after the cursor, and reads none before it", async () => {
+  const log = logOf([[10, null, null, 40]]);
+  expect(await findNewestExpired(log, at(0, 0), 30)).toEqual(at(0, 2));
+  expect(log.reads).not.toContainEqual(at(0, 0));
+});
