@@ -158,6 +158,20 @@ describe("an idle producer of client.send", () => {
     expect(states).not.toContain("connected");
   });
 
+  it("does not let a refused partition create itself again while the others rest", async () => {
+    const { t, place, remove, topics, done } = await start(2, { pulsarVersion: "4.0" });
+    await place("abc");
+    // A producer rests only if the broker has accepted its last registration.
+    const refusal = t.cluster.faults.commands.drop("PRODUCER", { topic: "orders-partition-1" });
+    await t.admin.topics.unload("orders-partition-1");
+    void place("abc").catch(() => undefined);
+    await t.time.advance(40_000);
+    await done(remove());
+    refusal[Symbol.dispose]();
+    await t.time.advance(30_000);
+    expect(await topics()).not.toContain("persistent://public/default/orders-partition-1");
+  });
+
   it("uses the partitions that were added while it rested", async () => {
     const { t, place, unload } = await start(2);
     await place("a");
