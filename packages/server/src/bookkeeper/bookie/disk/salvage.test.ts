@@ -1,5 +1,8 @@
 import { createMemoryDisk } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
+import { CHECKPOINT_PATH } from "../checkpoint/checkpoint.ts";
+import { NoSpaceError } from "../disk-space.ts";
+import { EntryLogs } from "../entry-log/entry-logs.ts";
 import type { IndexLevel } from "../entry-log/location-index.ts";
 import { createJournalFile, journalPath } from "../journal/journal-file.ts";
 import { FailingDisk } from "./failing-disk-fixture.ts";
@@ -200,6 +203,59 @@ describe("a start", () => {
     expect(await allOf(fixture)).toEqual(ALL);
   });
 
+  it.each([0, 1, 2, 9])("on a full disk keeps an earlier journal file if only %d writes fit later", async (writes) => {
+    const fixture = await threeGroups();
+    const journal = await fixture.bytesOf(journalPath(1));
+    await fixture.dropJournal();
+    await fixture.rewrite(journalPath(1), () => journal);
+    await fixture.disk.remove(LOG);
+    let left = 0;
+    const claim = async () => (left-- > 0 ? { [Symbol.dispose]: () => undefined } : undefined);
+    // With small files, the cache is small too, so the restored entries need more than one checkpoint.
+    fixture.space = { ...NO_SPACE, fileBytesMax: 100, claim };
+    const storage = await fixture.crash();
+    left = writes;
+    await storage.checkpoint().catch((error) => expect(error).toBeInstanceOf(NoSpaceError));
+    if (writes === 9) expect(await fixture.disk.list("journal")).toHaveLength(1);
+    fixture.space = undefined;
+    await fixture.crash();
+    expect(await allOf(fixture)).toEqual(ALL);
+  });
+
+  it("ends the limbo of two missing logs only when both are back", async () => {
+    const fixture = await StorageFixture.open({ logSizeLimit: 1024, journalPreAllocSizeMB: 0 });
+    for (const ledgerId of [1, 2, 3]) await add(fixture.storage, entriesOf(ledgerId, 0, 0, "x".repeat(1000)));
+    await fixture.dropJournal();
+    const paths = [LOG, "entry-logs/0000000002.log"];
+    const logs = await Promise.all(paths.map((path) => fixture.bytesOf(path)));
+    for (const path of paths) await fixture.disk.remove(path);
+    expect([...(await fixture.crash()).limboIds()]).toEqual([1, 2]);
+    await fixture.rewrite(paths[0], () => logs[0]);
+    expect(await textAt(await fixture.crash(), 2, 0)).toBe("StorageFailed");
+    await fixture.rewrite(paths[1], () => logs[1]);
+    expect([...(await fixture.crash()).limboIds()]).toEqual([]);
+  });
+
+  it("remembers what a missing log has lost if its salvage is interrupted, and the index is lost too", async () => {
+    const fixture = await threeGroups();
+    await fixture.dropJournal();
+    await fixture.disk.remove(LOG);
+    const reads = vi.spyOn(EntryLogs.prototype, "read").mockRejectedValue(new Error("EIO"));
+    await expect(fixture.crash().finally(() => reads.mockRestore())).rejects.toThrow("EIO");
+    expect(await textsOf(await fixture.crash("lost"), 1, 0, 1)).toEqual(["StorageFailed", "StorageFailed"]);
+  });
+
+  it("keeps later entries if an old checkpoint comes back whose journal is deleted", async () => {
+    const fixture = await threeGroups();
+    await fixture.storage.checkpoint();
+    const old = await fixture.bytesOf(CHECKPOINT_PATH);
+    await add(fixture.storage, entriesOf(1, 2, 3));
+    await fixture.dropJournal();
+    await fixture.rewrite(CHECKPOINT_PATH, () => old);
+    expect(await textsOf(await fixture.crash(), 1, 0, 3)).toEqual(textsFrom(1, 0, 3));
+    expect(fixture.damage).toEqual([`${CHECKPOINT_PATH} 0-0 any`]);
+  });
+
   it("reports and rebuilds an index with a damaged record", async () => {
     const fixture = await threeGroups();
     await fixture.dropJournal();
@@ -209,10 +265,11 @@ describe("a start", () => {
     expect([fixture.damage, await allOf(fixture)]).toEqual([["index 0-0 any"], ALL]);
   });
 
-  it("reads no entry log if nothing is damaged, and no journal has copies", async () => {
+  it("reads no earlier entries than the journal has, if nothing is damaged", async () => {
     const fixture = await threeGroups();
     await fixture.dropJournal();
-    await fixture.dropJournal();
+    await add(fixture.storage, entriesOf(4, 0, 3));
+    await fixture.storage.checkpoint();
     const reads = vi.spyOn(Object.getPrototypeOf(await fixture.disk.open(LOG)), "read");
     await fixture.crash();
     const bytes = await Promise.all(reads.mock.results.map(({ value }) => value));
