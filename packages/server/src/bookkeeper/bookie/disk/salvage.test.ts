@@ -230,6 +230,8 @@ describe("a start", () => {
     const logs = await Promise.all(paths.map((path) => fixture.bytesOf(path)));
     for (const path of paths) await fixture.disk.remove(path);
     expect([...(await fixture.crash()).limboIds()]).toEqual([1, 2]);
+    // Only the list of awaited files now remembers the logs.
+    await fixture.dropJournal();
     await fixture.rewrite(paths[0], () => logs[0]);
     expect(await textAt(await fixture.crash(), 2, 0)).toBe("StorageFailed");
     await fixture.rewrite(paths[1], () => logs[1]);
