@@ -58,6 +58,7 @@ describe("a drain", () => {
   it("does not take a forgotten transaction for that of a loop that awaits the drain", async () => {
     const seen = await play(async ({ client, timed, subscribe }) => {
       const transaction = await client.newTransaction();
+      await client.send("invoices", "invoice", { transaction });
       const consumer = await subscribe();
       for await (const message of consumer) {
         await consumer.acknowledge(message);
