@@ -22,3 +22,19 @@ it.each([
   expect([(await sending).isDuplicate, producer.stats().duplicates]).toEqual([isDuplicate, Number(isDuplicate)]);
   expect(lines.filter((line) => line.includes("as a duplicate"))).toHaveLength(warnings);
 });
+
+it.each([
+  ["the highest id again", "t", [3, 4, 4], 1],
+  ["the highest id after a lower one", "t", [4, 2, 4], 1],
+  ["the first id again", "t", [0, 0], 1],
+  ["rising and lower ids", "t", [1, 4, 2], 0],
+  ["an id again on a non-persistent topic", "non-persistent://public/default/t", [4, 4], 0],
+])("warns only if the broker has stored a copy: %s", async (_, topic, ids, warnings) => {
+  const lines: string[] = [];
+  const ignore = () => undefined;
+  const logger = { debug: ignore, info: ignore, warn: (text: string) => lines.push(text), error: ignore };
+  const { client, settle } = await startFixture({ logger });
+  const producer = await client.createProducer({ topic, producerName: "outbox", batchingEnabled: false });
+  for (const sequenceId of ids) await Promise.all([producer.send("a", { sequenceId }), settle()]);
+  expect(lines.filter((line) => line.includes("has stored two messages"))).toHaveLength(warnings);
+});

@@ -1,0 +1,39 @@
+import { describe, expect, it } from "vitest";
+import { jsonSchema } from "../schema/json-schema.ts";
+import { start } from "../testing/producer-fixture.ts";
+import { defineTopic } from "./options/topic-definition.ts";
+
+describe("the options of send", () => {
+  it.each([
+    ["batchingEnabled", "pass it to defineTopic or createProducer"],
+    ["initialSequenceId", "pass it to createProducer"],
+    ["orderingKy", "orderingKey"],
+    ["topic", "into the value or into properties"],
+  ])("reject the unknown option %s, and say where it belongs", async (name, advice) => {
+    const { broker, client, producer } = await start({ schema: jsonSchema() });
+    const sends = [producer.send({ id: 1 }, { [name]: 1 }), client.send("other", "a", { [name]: 1 })];
+    const texts = await Promise.all(sends.map((sent) => sent.catch(String)));
+    expect([texts, broker.sent]).toEqual([Array(2).fill(expect.stringContaining(advice)), []]);
+  });
+
+  it("can have a field that an interceptor takes out", async () => {
+    const { broker, client } = await start();
+    const beforeSend = (_, { tenant, ...message }) => ({ ...message, key: tenant });
+    const topic = defineTopic("other", { interceptors: [{ beforeSend }] });
+    await client.send(topic, "a");
+    await client.send(topic, "a", { tenant: "b" });
+    expect(broker.sent.map(({ entry }) => entry.metadata.partitionKey)).toEqual([undefined, "b"]);
+  });
+
+  it("do not keep a complete message from being sent if one of them is unknown", async () => {
+    const { broker, producer } = await start();
+    await producer.send({ data: "a" }, { tenant: "b", key: "c" });
+    expect(broker.sent.map(({ entry, texts }) => [entry.metadata.partitionKey, texts])).toEqual([["c", ["a"]]]);
+  });
+});
+
+it("sends the whole value that looks like a message if the schema checks nothing", async () => {
+  const { broker, producer } = await start({ schema: jsonSchema() });
+  await producer.send({ key: "a", value: 1 }, { key: "b" });
+  expect(broker.sent.map(({ texts }) => texts)).toEqual([['{"key":"a","value":1}']]);
+});
