@@ -261,3 +261,30 @@ describe("a consumer", () => {
     expect(seen).toEqual(["throws", "rejects", "slow", "last"]);
   });
 });
+
+describe("a receive that times out", () => {
+  it("names the initial position only while the consumer has had no message", async () => {
+    const { broker, clock, consumer } = await start({ initialPosition: "Latest" });
+    const textOfTimeout = async () =>
+      (await Promise.all([consumer.receive({ timeoutMs: 10 }).catch(String), clock.advance(10)]))[0];
+    expect(await textOfTimeout()).toContain("initialPosition");
+    broker.deliver({ entryId: 0, texts: ["a"] });
+    await consumer.receive();
+    expect(await textOfTimeout()).not.toContain("initialPosition");
+  });
+
+  it("pings the broker, because the connection may be dead", async () => {
+    const { broker, clock, consumer } = await start();
+    await Promise.all([outcome(consumer.receive({ timeoutMs: 2000 })), clock.advance(2100)]);
+    expect(broker.of(CommandType.PING)).toHaveLength(1);
+  });
+});
+
+it("a consumer without a receiver queue fetches nothing while its batch handler runs", async () => {
+  const { broker, clock, consumer, flows } = await start({ receiverQueueSize: 0 });
+  void consumer.runBatches(() => deferred().promise, { maxMessages: 2 });
+  await clock.advance(100);
+  for (const entryId of [0, 1]) broker.deliver({ entryId, texts: ["a"] });
+  await clock.advance(1000);
+  expect(flows()).toEqual([2]);
+});

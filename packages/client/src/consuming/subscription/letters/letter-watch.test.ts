@@ -142,3 +142,16 @@ describe("a letter that cannot be stored", () => {
     expect(f.stalls()).toEqual([]);
   });
 });
+
+it("a letter without a permission names the permissions, also for the subscription that keeps it", async () => {
+  const deadLetterPolicy = { maxRedeliverCount: 1, initialSubscriptionName: "own" };
+  const f = await refusing("AuthorizationError", { deadLetterPolicy });
+  await f.failLast();
+  expect(f.stalls()).toEqual([expect.stringMatching("wait; .*to produce there, and to consume, for the subscription")]);
+});
+
+it("a check that the cluster cannot answer reports no obstacle", async () => {
+  const f = await refusing("ServiceNotReady");
+  await f.pass(40_000);
+  expect([f.stalls(), f.lines]).toEqual([[], []]);
+});

@@ -1,0 +1,91 @@
+import { CommandType } from "@pulsewire/protocol";
+import { deferred } from "@pulsewire/runtime";
+import { describe, expect, it, vi } from "vitest";
+import { FullClient } from "../client.ts";
+import { MessageId } from "../messages/message-id.ts";
+import { acks } from "../testing/consumer-fixture.ts";
+import { FakeBroker } from "../testing/fake-broker.ts";
+import { isSettled, memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";
+
+describe("a listener that is added while its client drains", () => {
+  it.each([
+    [
+      "consumer",
+      (client, listener) => client.subscribe({ topic: "late", subscription: "s", messageListener: listener }),
+    ],
+    [
+      "reader",
+      (client, listener) =>
+        client.createReader({ topic: "late", startMessageId: MessageId.earliest, readerListener: listener }),
+    ],
+  ])("gets messages only if it is a reader's, which a running handler can need: %s", async (kind, open) => {
+    const f = await startFixture();
+    const work = deferred();
+    await f.client.subscribe({ topic: "t", subscription: "s", messageListener: () => work.promise });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.settle();
+    const closing = f.client.close({ drain: true });
+    const listener = vi.fn();
+    open(f.client, listener).catch(() => undefined);
+    await f.clock.advance(100);
+    const late = f.broker.of(CommandType.SUBSCRIBE).find(({ topic }) => topic.endsWith("late"));
+    if (late !== undefined) f.broker.deliver({ entryId: 0, texts: ["b"], consumerId: late.consumerId });
+    await f.clock.advance(100);
+    expect([listener.mock.calls.length, await isSettled(closing)]).toEqual([kind === "reader" ? 1 : 0, false]);
+  });
+});
+
+describe("a client whose close waits for a receipt", () => {
+  async function startClosing(before = () => undefined) {
+    const f = await startFixture();
+    const producer = await f.client.createProducer({ topic: "out" });
+    f.broker.autoReceipts = false;
+    void outcome(producer.send("a"));
+    const earlier = before(f);
+    await f.settle();
+    void f.client.close();
+    await f.settle();
+    return { ...f, earlier };
+  }
+
+  it("refuses a new consumer before it reaches the broker", async () => {
+    const f = await startClosing();
+    const result = outcome(f.client.subscribe({ topic: "t", subscription: "s" }));
+    await f.clock.advance(100);
+    expect([await result, f.broker.of(CommandType.SUBSCRIBE)]).toEqual(["AlreadyClosed", []]);
+  });
+
+  it.each([false, true])("closes a consumer that the broker accepts late; listener: %s", async (listens) => {
+    const listener = vi.fn();
+    const f = await startClosing(({ broker, client }) => {
+      broker.on(CommandType.SUBSCRIBE, () => true);
+      return outcome(
+        client.subscribe({ topic: "t", subscription: "s", messageListener: listens ? listener : undefined }),
+      );
+    });
+    const [{ requestId }] = f.broker.of(CommandType.SUBSCRIBE);
+    f.broker.connection.send({ type: CommandType.SUCCESS, body: { requestId } });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    await f.clock.advance(100);
+    expect([await f.earlier, listener.mock.calls.length]).toEqual(["AlreadyClosed", 0]);
+    expect(f.broker.of(CommandType.CLOSE_CONSUMER)).toHaveLength(1);
+  });
+});
+
+it("sends open batches and grouped acknowledgements when the user leaves the page", async () => {
+  const { clock, network, runtime } = memoryRuntime();
+  const broker = await FakeBroker.start(network);
+  const observe = vi.fn(() => () => undefined);
+  const client = new FullClient({ serviceUrl: broker.url }, { ...runtime, page: { observe } });
+  const producer = await client.createProducer({ topic: "out", batchingMaxPublishDelayMs: 5000 });
+  const consumer = await client.subscribe({ topic: "t", subscription: "s", acknowledgmentGroupTimeMs: 5000 });
+  broker.deliver({ entryId: 0, texts: ["a"] });
+  void consumer.acknowledge(await consumer.receive());
+  void producer.send("b");
+  await clock.advance(100);
+  expect([broker.sent, acks({ broker })]).toEqual([[], []]);
+  const [onHidden] = observe.mock.calls[0];
+  onHidden();
+  await clock.advance(100);
+  expect([broker.sent.map(({ texts }) => texts), acks({ broker })]).toEqual([[["b"]], [["individual", "0"]]]);
+});
