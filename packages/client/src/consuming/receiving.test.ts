@@ -282,9 +282,12 @@ describe("a receive that times out", () => {
 
 it("a consumer without a receiver queue fetches nothing while its batch handler runs", async () => {
   const { broker, clock, consumer, flows } = await start({ receiverQueueSize: 0 });
-  void consumer.runBatches(() => deferred().promise, { maxMessages: 2 });
+  void consumer.runBatches(() => deferred().promise, { maxMessages: 3, maxWaitMs: 500 });
   await clock.advance(100);
-  for (const entryId of [0, 1]) broker.deliver({ entryId, texts: ["a"] });
+  for (const entryId of [0, 1, 2]) {
+    broker.deliver({ entryId, texts: ["a"] });
+    await clock.advance(10);
+  }
   await clock.advance(1000);
-  expect(flows()).toEqual([2]);
+  expect(flows()).toEqual([3]);
 });

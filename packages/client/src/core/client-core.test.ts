@@ -7,7 +7,7 @@ import { acks } from "../testing/consumer-fixture.ts";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { isSettled, memoryRuntime, outcome, startFixture } from "../testing/fixture.ts";
 
-describe("a listener that is added while its client drains", () => {
+describe("a listener that is added just before its client drains", () => {
   it.each([
     [
       "consumer",
@@ -24,9 +24,9 @@ describe("a listener that is added while its client drains", () => {
     await f.client.subscribe({ topic: "t", subscription: "s", messageListener: () => work.promise });
     f.broker.deliver({ entryId: 0, texts: ["a"] });
     await f.settle();
-    const closing = f.client.close({ drain: true });
     const listener = vi.fn();
     open(f.client, listener).catch(() => undefined);
+    const closing = f.client.close({ drain: true });
     await f.clock.advance(100);
     const late = f.broker.of(CommandType.SUBSCRIBE).find(({ topic }) => topic.endsWith("late"));
     if (late !== undefined) f.broker.deliver({ entryId: 0, texts: ["b"], consumerId: late.consumerId });

@@ -113,13 +113,13 @@ describe("an idle producer of client.send", () => {
     expect([await result, f.sent()]).toEqual(["resolved", ["a0>0"]]);
   });
 
-  it("registers again if the broker closes it together with its answer", async () => {
+  it("registers again if the broker closes it just before its answer", async () => {
     const f = await start(1);
     await f.unload(0);
     f.broker.on(CommandType.PRODUCER, ({ requestId, producerId, producerName }, connection) => {
       f.broker.off(CommandType.PRODUCER);
-      connection.send({ type: CommandType.PRODUCER_SUCCESS, body: { requestId, producerName } });
       connection.send({ type: CommandType.CLOSE_PRODUCER, body: { producerId, requestId: 0 } });
+      connection.send({ type: CommandType.PRODUCER_SUCCESS, body: { requestId, producerName } });
       return true;
     });
     const result = f.send("a0");

@@ -48,6 +48,14 @@ describe("a consumer that hands a segment over", () => {
     expect([f.hasLeft(), acks(f).at(-1)]).toEqual([true, ["individual", "0"]]);
   });
 
+  it("waits for each message that the application has received", async () => {
+    const f = await start();
+    await f.consumer.receive();
+    void f.consumer.acknowledge(f.first);
+    await f.clock.advance(1000);
+    expect(f.hasLeft()).toBe(false);
+  });
+
   it("waits for the application for 30 s in total", async () => {
     const f = await start();
     await f.clock.advance(20_000);
