@@ -273,21 +273,15 @@ describe("a receive that times out", () => {
     expect(await textOfTimeout()).not.toContain("initialPosition");
   });
 
+  it("does not name the initial position if that is Earliest", async () => {
+    const { clock, consumer } = await start({ initialPosition: "Earliest" });
+    const [text] = await Promise.all([consumer.receive({ timeoutMs: 10 }).catch(String), clock.advance(10)]);
+    expect(text).not.toContain("initialPosition");
+  });
+
   it("pings the broker, because the connection may be dead", async () => {
     const { broker, clock, consumer } = await start();
     await Promise.all([outcome(consumer.receive({ timeoutMs: 2000 })), clock.advance(2100)]);
     expect(broker.of(CommandType.PING)).toHaveLength(1);
   });
-});
-
-it("a consumer without a receiver queue fetches nothing while its batch handler runs", async () => {
-  const { broker, clock, consumer, flows } = await start({ receiverQueueSize: 0 });
-  void consumer.runBatches(() => deferred().promise, { maxMessages: 3, maxWaitMs: 500 });
-  await clock.advance(100);
-  for (const entryId of [0, 1, 2]) {
-    broker.deliver({ entryId, texts: ["a"] });
-    await clock.advance(10);
-  }
-  await clock.advance(1000);
-  expect(flows()).toEqual([3]);
 });

@@ -35,6 +35,28 @@ describe("a listener that is added just before its client drains", () => {
   });
 });
 
+it("a listener that has waited for its predecessor gets no message once the client drains", async () => {
+  const f = await startFixture();
+  await f.client.subscribe({ topic: "busy", subscription: "s", messageListener: () => deferred().promise });
+  f.broker.deliver({ entryId: 0, texts: ["a"] });
+  const earlier = await f.client.subscribe({ topic: "t", subscription: "s" });
+  f.broker.on(CommandType.CLOSE_CONSUMER, () => true);
+  void earlier.close();
+  const messageListener = vi.fn();
+  const result = outcome(f.client.subscribe({ topic: "t", subscription: "s", messageListener }));
+  await f.settle();
+  void f.client.close({ drain: true });
+  f.broker.off(CommandType.CLOSE_CONSUMER);
+  f.broker.on(CommandType.FLOW, ({ consumerId }) => {
+    f.broker.deliver({ entryId: 0, texts: ["b"], consumerId });
+    return true;
+  });
+  const [{ requestId }] = f.broker.of(CommandType.CLOSE_CONSUMER);
+  f.broker.connection.send({ type: CommandType.SUCCESS, body: { requestId } });
+  await f.clock.advance(100);
+  expect([await result, messageListener.mock.calls.length]).toEqual(["AlreadyClosed", 0]);
+});
+
 describe("a client whose close waits for a receipt", () => {
   async function startClosing(before = () => undefined) {
     const f = await startFixture();
@@ -88,4 +110,17 @@ it("sends open batches and grouped acknowledgements when the user leaves the pag
   onHidden();
   await clock.advance(100);
   expect([broker.sent.map(({ texts }) => texts), acks({ broker })]).toEqual([[["b"]], [["individual", "0"]]]);
+});
+
+it.each([
+  ["pulsar://broker", { tls: { verifyHostname: false } }, 1],
+  ["http://broker", { tls: { verifyHostname: false } }, 0],
+  ["http://broker", { tls: { verifyHostname: false, ca: "-----BEGIN CERTIFICATE-----" } }, 1],
+  ["pulsar://broker", { proxyServiceUrl: "pulsar+ssl://proxy" }, 1],
+  ["pulsar+ssl://broker", { proxyServiceUrl: "pulsar+ssl://proxy" }, 0],
+  ["https://broker", { proxyServiceUrl: "pulsar+ssl://proxy" }, 0],
+])("warns of options that have no effect with %s: %j", async (serviceUrl, options, warnings) => {
+  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  await new FullClient({ serviceUrl, logger, ...options }, memoryRuntime().runtime).close();
+  expect(logger.warn.mock.calls).toEqual(Array(warnings).fill([expect.stringContaining("has no effect")]));
 });

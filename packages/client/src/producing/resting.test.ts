@@ -174,6 +174,15 @@ describe("an idle producer of client.send", () => {
     expect(f.sent()).toEqual(["a2>2"]);
   });
 
+  it("that is registered sends without a count if a regular check has found no change", async () => {
+    const f = await start(2);
+    await f.pass(10_000);
+    f.counts.held = [];
+    void f.send("a1");
+    await f.pass(10);
+    expect(f.sent()).toEqual(["a1>1"]);
+  });
+
   it("that is registered stops using a partition that a regular check finds missing", async () => {
     const f = await start(2);
     f.counts.partitions = 1;

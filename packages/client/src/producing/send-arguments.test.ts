@@ -37,3 +37,10 @@ it("sends the whole value that looks like a message if the schema checks nothing
   await producer.send({ key: "a", value: 1 }, { key: "b" });
   expect(broker.sent.map(({ texts }) => texts)).toEqual([['{"key":"a","value":1}']]);
 });
+
+it("takes such an argument for a message if a schema that checks its values accepts both", async () => {
+  const validator = { "~standard": { version: 1, vendor: "own", validate: (value) => ({ value }) } };
+  const { broker, producer } = await start({ schema: jsonSchema(validator, { definition: false }) });
+  await producer.send({ key: "a", value: 1 }, { orderingKey: "b" });
+  expect(broker.sent.map(({ texts }) => texts)).toEqual([["1"]]);
+});

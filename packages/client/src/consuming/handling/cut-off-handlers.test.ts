@@ -115,3 +115,13 @@ it("a drain does not wait for the rest of a batch that stays behind a failed mes
   await f.clock.advance(100);
   expect([await isSettled(closing), started, acks(f)]).toEqual([true, ["a"], []]);
 });
+
+it.each([undefined, { drain: true }])(
+  "a closed consumer leaves no timer that holds the process: %j",
+  async (options) => {
+    const f = await start();
+    await Promise.all([f.consumer.close(options), f.settle()]);
+    await Promise.all([f.client.close(), f.settle()]);
+    expect(f.clock.pendingTimers).toBe(0);
+  },
+);
