@@ -86,6 +86,13 @@ const CHANGES: readonly FixtureChange[] = [
     { ...where, from: "await cluster.faults.bookie(0).restart(", to: "await cluster.recovery.setEnabled(false); $&" },
     { ...where, from: "while ((await inDoubt()) > 0)", to: "await cluster.recovery.setEnabled(true); $&" },
   ]),
+  // These tests need a producer that rests for long. With 0, it stays registered, as in the releases before.
+  {
+    releases: ["0.4.0"],
+    file: "test/scenario/producing/idle-producers.long.test.ts",
+    from: "producerIdleTimeoutMs: 0",
+    to: "producerIdleTimeoutMs: 3_600_000",
+  },
   // The pitfalls come from a spy on a private class.
   ...[
     { releases: ["0.1.0+ef05bc8"], file: "test/scenario/documented-tests.long.test.ts" },
