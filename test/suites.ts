@@ -449,7 +449,7 @@ export const SUITES: readonly Suite[] = [
     name: "new-seeds",
     checks: "The simulations of the client, and ordinary days, also pass with seeds that no run has used.",
     command: program("support/new-seeds/run.ts"),
-    minutes: 6,
+    minutes: 3,
     needs: "the git history",
     example: "--seeds 1",
     after: { consumers: WHOLE, "producers, readers and connections": WHOLE },

@@ -29,6 +29,7 @@ interface AcceptedDifference {
 const V1 = "0.1.0+ef05bc8";
 const V2 = "0.2.0";
 const V3 = "0.3.0";
+const V4 = "0.4.0";
 const READERS = ["reader", "table"] as const;
 const STALL = /has no connection|does not confirm sent messages|has ended after|cannot check for new/;
 /** The start or the end of a disconnection, with its topic and its producer or subscription. */
@@ -54,6 +55,16 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
         "LOOKUP requests": producers * plan.day.brokers + redirected,
         "PRODUCER requests": producers,
       };
+    },
+  },
+  {
+    name: "unready senders",
+    reason:
+      "These releases report ready while no send can connect. Today's client is unready then, and for a minute after a send has failed.",
+    against: [V1, V2, V3, V4],
+    allows({ plan, baseline }) {
+      if (!hasWay(plan, "client.send") || baseline.unreachableMs === 0) return {};
+      return { "unready ms": baseline.unreachableMs + (baseline.errors.length > 0 ? 60_000 * cutsOf(plan) : 0) };
     },
   },
   {

@@ -3,18 +3,24 @@ import { spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
+import { RELEASES } from "../../releases/release.ts";
 import { root } from "../bundle.ts";
 import { exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
 
 const USAGE = `npm run suites -- new-seeds [options]
 
-Runs new seeds of the simulations \`clients\` and \`workers\`, and of \`ordinary\`. Ends with the commands that repeat the failures.
+Runs new seeds of the simulations \`clients\` and \`workers\`, and of \`ordinary\` against the last release.
+Ends with the commands that repeat the failures.
 
   --seeds N   number of seeds of each (default 100)
   --seed N    first seed (default: a random one)
 `;
 
-const SUITES = [["sim", "--of", "clients", "--quiet"], ["sim", "--of", "workers", "--quiet"], ["ordinary"]];
+const SUITES = [
+  ["sim", "--of", "clients", "--quiet"],
+  ["sim", "--of", "workers", "--quiet"],
+  ["ordinary", "--release", RELEASES.at(-1) as string],
+];
 
 const { values } = readArguments(USAGE, {
   options: { seeds: { type: "string", default: "100" }, seed: { type: "string" } },
