@@ -135,7 +135,7 @@ export class CoordinatedTransaction implements Transaction {
     );
   }
 
-  /** Only the application needs an error of its own for a lost answer. A consumer's input returns unless it has committed. */
+  /** Reports an unknown outcome to the application. A consumer skips this, because the broker redelivers uncommitted input. */
   async #commit(): Promise<void> {
     let mayHaveCommitted = false;
     try {

@@ -102,8 +102,8 @@ export class TransactionCoordinators {
         const { code, serverError } = toPulsarError(error);
         // A coordinator forgets a transaction as soon as it has ended.
         if (action === "ABORT" && earlier > 0 && code === "TransactionNotFound") return;
-        // A coordinator of Apache Pulsar that is being unloaded reports that, although it can have finished the transaction.
         const isUnanswered = requests > earlier && serverError === undefined;
+        // Apache Pulsar can finish the transaction, unload its coordinator, and then answer that the coordinator is missing.
         if (isUnanswered || code === "TransactionCoordinatorNotFound") onDoubt?.();
         throw error;
       }
