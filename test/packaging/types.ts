@@ -7,7 +7,7 @@ import { root } from "../support/bundle.ts";
 import { project, run, tool } from "./kit.ts";
 
 /** Uses every entry point of both packages. */
-const USE = `import { PulsarClient, PulsarError, defineTopic, int32Schema, jsonSchema, type ProducerOptions, type Consumer, type Message } from "@pulsewire/client";
+const USE = `import { PulsarClient, PulsarError, defineSubscription, defineTopic, int32Schema, jsonSchema, type ProducerOptions, type Consumer, type Message } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { avroSchema } from "@pulsewire/client/avro";
 import { Client, type ConsumerConfig } from "@pulsewire/client/compat";
@@ -63,6 +63,14 @@ export async function service(options: ProducerOptions): Promise<string> {
   await consumer.run((_, { transaction }) => transaction, { concurrency: 2 });
   messages$(client, { topic: orders, subscription: "s" }).subscribe(({ message }) => message.value.amount);
   (await (await startTestCluster()).messages(orders)).map(({ value }) => value.amount);
+  const owned = defineTopic("orders", { schema, setup: { partitions: 2, policies: { messageTTL: 60 } } });
+  // @ts-expect-error: A setup has only five policies.
+  defineTopic("orders", { setup: { policies: { maxProducers: 1 } } });
+  const billing = defineSubscription({ topic: owned, subscription: "billing", type: "Shared" });
+  (await (await client.subscribe(billing)).receive()).value.amount.toFixed();
+  // @ts-expect-error: A spread copy has the same type of values.
+  (await (await client.subscribe({ ...billing, consumerName: "a" })).receive()).value.price;
+  messages$(client, billing).subscribe(({ message }) => message.value.amount);
   return options.topic;
 }
 type Json = string | Json[] | { [key: string]: Json };

@@ -1,4 +1,5 @@
 import { A as AdminOptions } from './types-admin-options.d.js';
+import { R as RetentionPolicies, I as InactiveTopicPolicies } from './types-topic-setup.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 import { P as PulsarError, a as PulsarErrorCode } from './types-authentication.d.js';
 interface RequestOptions {
@@ -56,10 +57,6 @@ declare class Clusters {
     update(cluster: string, data: ClusterData, options?: RequestOptions): Promise<void>;
     delete(cluster: string, options?: RequestOptions): Promise<void>;
 }
-interface RetentionPolicies {
-    retentionTimeInMinutes: number;
-    retentionSizeInMB: number;
-}
 interface PersistencePolicies {
     bookkeeperEnsemble: number;
     bookkeeperWriteQuorum: number;
@@ -79,11 +76,6 @@ interface PublishRate {
 interface SubscribeRate {
     subscribeThrottlingRatePerConsumer: number;
     ratePeriodInSecond: number;
-}
-interface InactiveTopicPolicies {
-    inactiveTopicDeleteMode: "delete_when_no_subscriptions" | "delete_when_subscriptions_caught_up";
-    maxInactiveDurationSeconds: number;
-    deleteWhileInactive: boolean;
 }
 interface DelayedDeliveryPolicies {
     active: boolean;
@@ -479,5 +471,5 @@ declare const PulsarAdmin: {
     new (options: AdminOptions): PulsarAdmin;
     readonly prototype: PulsarAdmin;
 };
-export { AdminError, AdminOptions, Bookies, Brokers, Clusters, Lookups, Namespaces, PulsarAdmin, ResourceGroups, Schemas, Subscriptions, Tenants, Topics, policyChange, policyNames };
-export type { AdminRequest, AuthAction, AutoTopicCreation, BacklogQuota, BacklogQuotaType, BacklogQuotas, Bundles, ClusterData, ConsumerStats, CreateTopicOptions, CursorStats, DelayedDeliveryPolicies, DeleteOptions, DeleteSubscriptionOptions, DispatchRate, InactiveTopicPolicies, InternalStats, LeaderBroker, LedgerStats, LongRunningStatus, Method, NamespaceOptions, NamespacePolicy, NamespacePolicyValues, PartitionedTopicStats, PersistencePolicies, Policies, PolicyChange, PolicyOptions, PolicyScope, PublishRate, PublisherStats, RequestOptions, ResourceGroupLimits, RetentionPolicies, ScalableTopicStats, SchemaCompatibilityStrategy, SchemaPayload, SplitOptions, StoredMessage, StoredSchema, SubscribeRate, SubscriptionPolicy, SubscriptionPolicyValues, SubscriptionPosition, SubscriptionStats, SubscriptionTypeName, TenantInfo, TopicDomainName, TopicOwner, TopicPolicy, TopicPolicyValues, TopicStats, UnloadBundleOptions };
+export { AdminError, AdminOptions, Bookies, Brokers, Clusters, InactiveTopicPolicies, Lookups, Namespaces, PulsarAdmin, ResourceGroups, RetentionPolicies, Schemas, Subscriptions, Tenants, Topics, policyChange, policyNames };
+export type { AdminRequest, AuthAction, AutoTopicCreation, BacklogQuota, BacklogQuotaType, BacklogQuotas, Bundles, ClusterData, ConsumerStats, CreateTopicOptions, CursorStats, DelayedDeliveryPolicies, DeleteOptions, DeleteSubscriptionOptions, DispatchRate, InternalStats, LeaderBroker, LedgerStats, LongRunningStatus, Method, NamespaceOptions, NamespacePolicy, NamespacePolicyValues, PartitionedTopicStats, PersistencePolicies, Policies, PolicyChange, PolicyOptions, PolicyScope, PublishRate, PublisherStats, RequestOptions, ResourceGroupLimits, ScalableTopicStats, SchemaCompatibilityStrategy, SchemaPayload, SplitOptions, StoredMessage, StoredSchema, SubscribeRate, SubscriptionPolicy, SubscriptionPolicyValues, SubscriptionPosition, SubscriptionStats, SubscriptionTypeName, TenantInfo, TopicDomainName, TopicOwner, TopicPolicy, TopicPolicyValues, TopicStats, UnloadBundleOptions };

@@ -1,4 +1,4 @@
-import { d as ProducerOptions, e as TopicToWrite, P as Producer, V as ValueToSend, a as ConsumerOptions, f as TopicToRead, C as Consumer, g as ReaderOptions, R as Reader, h as TableViewOptions, D as DrainOptions, i as CloseResult, j as CloseOptions } from './types-table-view-options.d.js';
+import { a as ConsumerOptions, d as TopicToRead, e as ProducerOptions, f as TopicToWrite, P as Producer, V as ValueToSend, C as Consumer, g as ReaderOptions, R as Reader, h as TableViewOptions, D as DrainOptions, i as CloseResult, j as CloseOptions } from './types-table-view-options.d.js';
 export { A as AcknowledgeOptions, k as AutoSplitPolicy, B as BatchContext, l as BatchHandler, m as BatchReceivePolicy, n as CircuitBreakerOptions, o as ConsumerCryptoFailureAction, p as ConsumerEventListener, q as ConsumerInterceptor, r as ConsumerStats, s as CryptoKeyReader, t as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, u as FailureDecision, v as FixedKeys, G as Gap, H as HandlerContext, w as HashingScheme, I as InitialPosition, K as KeySharedPolicy, M as MessageHandler, x as MessageListener, y as MessageRouter, z as MessageRoutingMode, J as MultiplierBackoffOptions, L as PauseOptions, N as ProducerAccessModeName, O as ProducerCryptoFailureAction, Q as ProducerInterceptor, S as ProducerStats, U as ReaderSettings, W as ReaderStart, X as ReceiveOptions, Y as ReconsumeOptions, Z as RedeliveryBackoff, _ as RunBatchesOptions, c as RunOptions, $ as SeekFunction, a0 as SeekOptions, a1 as SeekPosition, a2 as StickyPolicy, a3 as SubscriptionMode, a4 as SubscriptionTopicsMode, a5 as SubscriptionType, b as TopicDefinition, a6 as TopicDefinitionOptions, a7 as TopicProducerOptions, T as TransactionContext, a8 as TransactionalOptions, a9 as UnsubscribeOptions, aa as defineTopic, ab as fixedKeys, ac as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
 import { P as PulsarError, A as Authentication, C as ClientTlsOptions } from './types-authentication.d.js';
 export { b as AlreadyClosedError, c as ClientCertificate, d as ClientErrorCode, e as ClientRuntime, f as ConnectionError, I as InvalidConfigurationError, a as PulsarErrorCode, S as SchemaError, g as ServerErrorName, h as ServerResponseError, T as TimeoutError, i as basicAuthentication, t as tokenAuthentication } from './types-authentication.d.js';
@@ -8,6 +8,7 @@ import { b as Stall, S as SendOptions, a as TransactionOptions, T as Transaction
 export { A as Amount, B as BareMessage, C as ConsumerTelemetry, E as EncryptedDataKey, c as EncryptionContext, L as LookupType, M as Message, d as MessagePlace, P as ProducerMessage, e as ProducerTelemetry, f as SendTelemetry, g as StallKind, h as Telemetry, i as TransactionId, j as TransactionState } from './types-telemetry.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 export { C as ChunkPlace, a as CompressionName, b as MessageIdFields } from './types-message-id.d.js';
+export { I as InactiveTopicPolicies, R as RetentionPolicies, T as TopicSetup, a as TopicSetupPolicies } from './types-topic-setup.d.js';
 export { G as GenericRecord, S as SchemaFormat, a as autoConsumeSchema, b as autoProduceSchema } from './types-auto-schemas.d.js';
 import { S as Schema } from './types-schema.d.js';
 export { a as SchemaInfo, b as SchemaReader, c as SchemaTypeName } from './types-schema.d.js';
@@ -101,6 +102,9 @@ interface OAuth2Options {
     timeoutMs?: number | undefined;
 }
 declare function oauth2Authentication(options: OAuth2Options): Authentication;
+interface SubscriptionDefinition<T = Uint8Array> extends Readonly<ConsumerOptions<T, TopicToRead<T>>> {
+}
+declare function defineSubscription<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): SubscriptionDefinition<T>;
 declare class FinalError extends Error {
     static readonly name: string;
     constructor(message: string, options?: ErrorOptions);
@@ -196,5 +200,5 @@ declare const PulsarClient: {
     readonly prototype: PulsarClient;
 };
 declare function createClient(options: PulsarClientOptions): PulsarClient;
-export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, ReaderOptions, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
-export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, StandardValidator, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };
+export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, ReaderOptions, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, defineSubscription, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
+export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, StandardValidator, SubscriptionDefinition, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };

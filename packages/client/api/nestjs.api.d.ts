@@ -7,6 +7,7 @@ import { C as Consumer, H as HandlerContext, T as TransactionContext, a as Consu
 import { M as Message, T as Transaction, S as SendOptions, a as TransactionOptions } from './types-telemetry.d.js';
 import { LoggerService } from '@nestjs/common';
 import './types-authentication.d.js';
+import './types-topic-setup.d.js';
 import './types-auto-schemas.d.js';
 import './types-schema.d.js';
 interface PulsarTransportOptions {

@@ -1,4 +1,5 @@
 import { P as ProducerMessage, B as BareMessage, S as SendOptions, T as Transaction, M as Message, a as TransactionOptions } from './types-telemetry.d.js';
+import { T as TopicSetup } from './types-topic-setup.d.js';
 import { S as Schema } from './types-schema.d.js';
 import { a as CompressionName, M as MessageId } from './types-message-id.d.js';
 import { P as PulsarError } from './types-authentication.d.js';
@@ -97,6 +98,7 @@ type TopicProducerOptions = Omit<ProducerOptions, "topic" | "schema" | "initialS
 interface TopicDefinitionOptions<T = Uint8Array, R = T> extends TopicProducerOptions {
     schema?: Schema<T, R> | undefined;
     key?: ((value: T) => string | Uint8Array) | undefined;
+    setup?: TopicSetup | undefined;
 }
 interface TopicDefinition<T = Uint8Array, R = T> {
     readonly kind: "TopicDefinition";
@@ -104,6 +106,7 @@ interface TopicDefinition<T = Uint8Array, R = T> {
     readonly schema: Schema<T, R> | undefined;
     readonly key: ((value: T) => string | Uint8Array) | undefined;
     readonly options: Readonly<TopicProducerOptions>;
+    readonly setup?: TopicSetup | undefined;
     toString(): string;
 }
 type TopicToWrite<T> = string | TopicDefinition<T, unknown>;
@@ -382,4 +385,4 @@ interface TableViewOptions<T = Uint8Array, Topic = string> extends ConsumerPaylo
     autoUpdatePartitionsIntervalMs?: number | undefined;
 }
 export { defineTopic as aa, fixedKeys as ab, multiplierRedeliveryBackoff as ac };
-export type { SeekFunction as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, MultiplierBackoffOptions as J, KeySharedPolicy as K, PauseOptions as L, MessageHandler as M, ProducerAccessModeName as N, ProducerCryptoFailureAction as O, Producer as P, ProducerInterceptor as Q, Reader as R, ProducerStats as S, TransactionContext as T, ReaderSettings as U, ValueToSend as V, ReaderStart as W, ReceiveOptions as X, ReconsumeOptions as Y, RedeliveryBackoff as Z, RunBatchesOptions as _, ConsumerOptions as a, SeekOptions as a0, SeekPosition as a1, StickyPolicy as a2, SubscriptionMode as a3, SubscriptionTopicsMode as a4, SubscriptionType as a5, TopicDefinitionOptions as a6, TopicProducerOptions as a7, TransactionalOptions as a8, UnsubscribeOptions as a9, TopicDefinition as b, RunOptions as c, ProducerOptions as d, TopicToWrite as e, TopicToRead as f, ReaderOptions as g, TableViewOptions as h, CloseResult as i, CloseOptions as j, AutoSplitPolicy as k, BatchHandler as l, BatchReceivePolicy as m, CircuitBreakerOptions as n, ConsumerCryptoFailureAction as o, ConsumerEventListener as p, ConsumerInterceptor as q, ConsumerStats as r, CryptoKeyReader as s, DeadLetterPolicy as t, FailureDecision as u, FixedKeys as v, HashingScheme as w, MessageListener as x, MessageRouter as y, MessageRoutingMode as z };
+export type { SeekFunction as $, AcknowledgeOptions as A, BatchContext as B, Consumer as C, DrainOptions as D, EncryptionKeyInfo as E, FailureAction as F, Gap as G, HandlerContext as H, InitialPosition as I, MultiplierBackoffOptions as J, KeySharedPolicy as K, PauseOptions as L, MessageHandler as M, ProducerAccessModeName as N, ProducerCryptoFailureAction as O, Producer as P, ProducerInterceptor as Q, Reader as R, ProducerStats as S, TransactionContext as T, ReaderSettings as U, ValueToSend as V, ReaderStart as W, ReceiveOptions as X, ReconsumeOptions as Y, RedeliveryBackoff as Z, RunBatchesOptions as _, ConsumerOptions as a, SeekOptions as a0, SeekPosition as a1, StickyPolicy as a2, SubscriptionMode as a3, SubscriptionTopicsMode as a4, SubscriptionType as a5, TopicDefinitionOptions as a6, TopicProducerOptions as a7, TransactionalOptions as a8, UnsubscribeOptions as a9, TopicDefinition as b, RunOptions as c, TopicToRead as d, ProducerOptions as e, TopicToWrite as f, ReaderOptions as g, TableViewOptions as h, CloseResult as i, CloseOptions as j, AutoSplitPolicy as k, BatchHandler as l, BatchReceivePolicy as m, CircuitBreakerOptions as n, ConsumerCryptoFailureAction as o, ConsumerEventListener as p, ConsumerInterceptor as q, ConsumerStats as r, CryptoKeyReader as s, DeadLetterPolicy as t, FailureDecision as u, FixedKeys as v, HashingScheme as w, MessageListener as x, MessageRouter as y, MessageRoutingMode as z };

@@ -3,6 +3,7 @@ import { PulsarClient } from './index.js';
 import './types-telemetry.d.js';
 import './types-message-id.d.js';
 import './types-schema.d.js';
+import './types-topic-setup.d.js';
 import './types-authentication.d.js';
 import './types-client-options.d.js';
 import './types-auto-schemas.d.js';

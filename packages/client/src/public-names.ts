@@ -61,6 +61,7 @@ export type {
   TransactionalOptions,
   TransactionContext,
 } from "./consuming/options/run-options.ts";
+export { defineSubscription, type SubscriptionDefinition } from "./consuming/options/subscription-definition.ts";
 export type { SubscriptionType } from "./consuming/options/subscription-type.ts";
 export type { SubscriptionTopicsMode } from "./consuming/options/topics-pattern.ts";
 export type { ClientHealth } from "./core/client-health.ts";
@@ -102,6 +103,12 @@ export type {
   SendTelemetry,
   Telemetry,
 } from "./observability/telemetry.ts";
+export type {
+  InactiveTopicPolicies,
+  RetentionPolicies,
+  TopicSetup,
+  TopicSetupPolicies,
+} from "./options/topic-setup.ts";
 export type { ProducerCryptoFailureAction } from "./producing/options/payload-options.ts";
 export type { Producer } from "./producing/options/producer.ts";
 export type { ProducerInterceptor } from "./producing/options/producer-interceptor.ts";

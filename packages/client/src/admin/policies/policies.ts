@@ -1,10 +1,6 @@
-/** How long messages are kept after every subscription has acknowledged them. -1 means no limit. */
-export interface RetentionPolicies {
-  /** Time in minutes to keep acknowledged messages. */
-  retentionTimeInMinutes: number;
-  /** Size in MB of acknowledged messages to keep. */
-  retentionSizeInMB: number;
-}
+import type { InactiveTopicPolicies, RetentionPolicies } from "../../options/topic-setup.ts";
+
+export type { InactiveTopicPolicies, RetentionPolicies };
 
 /** How messages are copied to bookies. */
 export interface PersistencePolicies {
@@ -47,16 +43,6 @@ export interface SubscribeRate {
   subscribeThrottlingRatePerConsumer: number;
   /** Length of the period in seconds. */
   ratePeriodInSecond: number;
-}
-
-/** Whether and when unused topics are deleted. */
-export interface InactiveTopicPolicies {
-  /** Which topics count as unused. */
-  inactiveTopicDeleteMode: "delete_when_no_subscriptions" | "delete_when_subscriptions_caught_up";
-  /** Time in seconds after which an unused topic is deleted. */
-  maxInactiveDurationSeconds: number;
-  /** Whether unused topics are deleted. */
-  deleteWhileInactive: boolean;
 }
 
 /** Whether messages can have a delivery time. */

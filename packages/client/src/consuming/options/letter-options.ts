@@ -111,6 +111,11 @@ function checkPolicy(policy: DeadLetterPolicy | undefined): DeadLetterPolicy | u
   return Object.keys(names).length === 0 ? policy : { ...policy, ...names };
 }
 
+/** Returns the dead-letter topic for the messages of a topic, which is given without the suffix of a partition. */
+export function deadLetterTopicOf({ deadLetterPolicy, subscription }: ResolvedConsumerOptions, topic: string): string {
+  return deadLetterPolicy?.deadLetterTopic ?? deadLetterTopic(topic, subscription);
+}
+
 /** Returns a warning if a slash in the subscription's name moves the default topics of letters to another namespace. */
 export function slashWarning(
   given: Pick<DeadLetterPolicy<unknown>, (typeof TOPIC_OPTIONS)[number]> | undefined,

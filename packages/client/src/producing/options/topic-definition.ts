@@ -4,6 +4,7 @@ import { parseTopic } from "../../messages/parse-topic.ts";
 import type { BareMessage } from "../../messages/producer-message.ts";
 import { describe, isPlainObject, knownOptions, optionalFunction } from "../../options/check-options.ts";
 import { DEFAULTS } from "../../options/defaults.ts";
+import type { TopicSetup } from "../../options/topic-setup.ts";
 import { withoutClient } from "../../options/warnings.ts";
 import { checkSchema } from "../../schema/check-schema.ts";
 import type { Schema } from "../../schema/schema.ts";
@@ -14,7 +15,7 @@ import { PRODUCER_OPTIONS, type ProducerOptions, resolveProducerOptions } from "
 export type TopicProducerOptions = Omit<ProducerOptions, "topic" | "schema" | "initialSequenceId">;
 
 /**
- * Options of `defineTopic`. Besides `schema` and `key`, they are those of a producer, with other defaults:
+ * Options of `defineTopic`. Besides `schema`, `key` and `setup`, they are those of a producer, with other defaults:
  *
  * - `batchingType` is `KeyBased`, so that each key stays with one consumer of a Key_Shared subscription.
  * - `maxPendingMessages` and `maxPendingMessagesAcrossPartitions` are 100,000, and `queueFullGraceMs` is 5000. Messages
@@ -28,6 +29,11 @@ export interface TopicDefinitionOptions<T = Uint8Array, R = T> extends TopicProd
   schema?: Schema<T, R>;
   /** Returns the key of a value. Messages with the same key stay in order. Default: each message has its own `key`. */
   key?: (value: T) => string | Uint8Array;
+  /**
+   * The partitions and policies with which `pulsewire apply` creates the topic. Even an empty `setup` says that this module
+   * owns the topic and its schema. The client ignores it. Default: the topic belongs to another module.
+   */
+  setup?: TopicSetup | undefined;
 }
 
 /**
@@ -47,6 +53,8 @@ export interface TopicDefinition<T = Uint8Array, R = T> {
   readonly key: ((value: T) => string | Uint8Array) | undefined;
   /** The options of its producers, as they were given. */
   readonly options: Readonly<TopicProducerOptions>;
+  /** How the topic is set up, as it was given. Missing if the topic belongs to another module. */
+  readonly setup?: TopicSetup;
   /** Returns the name. */
   toString(): string;
 }
@@ -85,7 +93,7 @@ export function defineTopic<T, R>(
     const given = "decode" in Object(options) ? "the schema itself" : describe(options);
     throw new InvalidConfigurationError(`defineTopic accepts options such as { schema, key }, not ${given}`);
   }
-  const { schema, key, ...own } = options;
+  const { schema, key, setup, ...own } = options;
   optionalFunction("key", key);
   if (checkSchema(schema)?.keyOf !== undefined && key !== undefined) {
     throw new InvalidConfigurationError(`${name}: the schema sets the key of each message; remove key`);
@@ -103,9 +111,11 @@ export function defineTopic<T, R>(
     schema,
     key,
     options: Object.freeze(own),
+    // Earlier clients reject every send if `options` has a member that they do not know.
+    ...(setup !== undefined && { setup }),
     toString: () => name,
   });
-  knownOptions("defineTopic", options, { ...PRODUCER_OPTIONS, key: true });
+  knownOptions("defineTopic", options, { ...PRODUCER_OPTIONS, key: true, setup: true });
   resolveProducerOptions(producerOptionsOf<T>({ topic: definition }), new Set(COMPRESSIONS));
   return definition;
 }

@@ -1,8 +1,9 @@
-import { deadLetterTopic, LETTER } from "@pulsewire/protocol/letters";
+import { LETTER } from "@pulsewire/protocol/letters";
 import type { ClientContext } from "../../../context/client-context.ts";
 import type { Transaction } from "../../../transactions/transaction.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import type { RetryPolicy } from "../../options/dead-letter-policy.ts";
+import { deadLetterTopicOf } from "../../options/letter-options.ts";
 import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { hasRetriesLeft, letterOf, retriesOf } from "./letter.ts";
@@ -37,7 +38,7 @@ export class Letters {
   check(topics: readonly string[]): void {
     const { retryPolicy, deadLetterPolicy } = this.#options;
     if (deadLetterPolicy === undefined) return;
-    const dead = topics.slice(0, CHECKED_MAX).map((topic) => this.#deadTopicOf(topic));
+    const dead = topics.slice(0, CHECKED_MAX).map((topic) => deadLetterTopicOf(this.#options, topic));
     for (const topic of [retryPolicy?.retryLetterTopic ?? [], dead].flat()) {
       if (!this.#watches.has(topic)) this.#watchOf(topic).start();
     }
@@ -46,7 +47,7 @@ export class Letters {
   /** Stores a message in the dead-letter topic. `extra` contains properties to add. */
   sendDead(message: ReceivedMessage, cause: LetterCause, extra?: Readonly<Record<string, string>>): Promise<void> {
     const { deadLetterPolicy: policy, subscription } = this.#options;
-    const topic = this.#deadTopicOf(message.entry.owner.base);
+    const topic = deadLetterTopicOf(this.#options, message.entry.owner.base);
     const all = { ...cause, attempts: cause.attempts + retriesOf(message) };
     const why = saysWhy(policy, message)
       ? reasonProperties(all, this.#consumerName, this.#context.runtime.clock.now())
@@ -80,11 +81,6 @@ export class Letters {
   async close(): Promise<void> {
     await this.#producers.close();
     for (const watch of this.#watches.values()) watch.close();
-  }
-
-  #deadTopicOf(topic: string): string {
-    const { deadLetterPolicy, subscription } = this.#options;
-    return deadLetterPolicy?.deadLetterTopic ?? deadLetterTopic(topic, subscription);
   }
 
   #watchOf(topic: string): LetterWatch {

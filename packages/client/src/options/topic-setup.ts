@@ -1,0 +1,48 @@
+/**
+ * How a topic is set up in a cluster. It is only data for `pulsewire apply`, `pulsewire dev --topics` and the option
+ * `topics` of test clusters. The client neither applies nor checks it.
+ *
+ * @example
+ * const orders = defineTopic("orders", { setup: { partitions: 8, policies: { deduplicationEnabled: true } } });
+ */
+export interface TopicSetup {
+  /**
+   * The number of partitions, at least 1. An existing topic with another number is a conflict. Default: a new topic has
+   * no partitions, and an existing one can have any number.
+   */
+  partitions?: number | undefined;
+  /** The policies to set. Those that you omit stay as they are in the cluster. */
+  policies?: TopicSetupPolicies | undefined;
+}
+
+/** The policies that the `setup` of a topic can have. */
+export interface TopicSetupPolicies {
+  /** How long acknowledged messages are kept: `{ retentionTimeInMinutes, retentionSizeInMB }`. -1 means no limit. */
+  retention?: RetentionPolicies | undefined;
+  /** Time in seconds after which unacknowledged messages expire. 0 disables expiry. */
+  messageTTL?: number | undefined;
+  /** Whether the broker drops duplicates. */
+  deduplicationEnabled?: boolean | undefined;
+  /** Backlog in bytes at which the topic is compacted. 0 disables automatic compaction. */
+  compactionThreshold?: number | undefined;
+  /** Whether and when the unused topic is deleted. Default: a topic without a subscription is kept. */
+  inactiveTopicPolicies?: InactiveTopicPolicies | undefined;
+}
+
+/** How long messages are kept after every subscription has acknowledged them. -1 means no limit. */
+export interface RetentionPolicies {
+  /** Time in minutes to keep acknowledged messages. */
+  retentionTimeInMinutes: number;
+  /** Size in MB of acknowledged messages to keep. */
+  retentionSizeInMB: number;
+}
+
+/** Whether and when unused topics are deleted. */
+export interface InactiveTopicPolicies {
+  /** Which topics count as unused. */
+  inactiveTopicDeleteMode: "delete_when_no_subscriptions" | "delete_when_subscriptions_caught_up";
+  /** Time in seconds after which an unused topic is deleted. */
+  maxInactiveDurationSeconds: number;
+  /** Whether unused topics are deleted. */
+  deleteWhileInactive: boolean;
+}
