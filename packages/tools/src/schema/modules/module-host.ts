@@ -1,6 +1,7 @@
 import type { SchemaInfo, TopicDefinition } from "@pulsewire/client";
 import type { negotiatorOf } from "@pulsewire/client/codecs";
 import type { Shape } from "@pulsewire/schemas";
+import type { definitionsIn } from "@pulsewire/workbench/definitions/exported";
 
 /** A topic definition that a module exports. */
 export interface ExportedTopic {
@@ -41,33 +42,10 @@ export type Loaded = { readonly topics: readonly ExportedTopic[] } | { readonly 
  * Loads a module in a child process, sends `Loaded`, and answers each `Question`. The process gets only the text of this
  * function, so it cannot use imports or other values of this file.
  */
-export async function hostModule(load: () => Promise<unknown>): Promise<void> {
+export async function hostModule(load: () => Promise<unknown>, find: typeof definitionsIn): Promise<void> {
   const send = (answer: Loaded | Offers): void => void process.send?.({ pulsewire: answer });
   const isData = (value: unknown): value is object =>
     typeof value === "object" && value !== null && !ArrayBuffer.isView(value);
-
-  function definitionsIn(exported: unknown): Map<TopicDefinition, string> {
-    const found = new Map<TopicDefinition, string>();
-    const paths = new Map<unknown, readonly string[]>([[exported, []]]);
-    // The loop also visits what it adds, so each definition gets its shortest name.
-    for (const [value, path] of paths) {
-      if ((!isData(value) && typeof value !== "function") || path.length > 8) continue;
-      if (Object.getOwnPropertyDescriptor(value, "kind")?.value === "TopicDefinition") {
-        found.set(value as TopicDefinition, path.join(".").replace(/^default\./, "") || "default");
-      } else if (!("~standard" in value)) {
-        const members =
-          value instanceof Map ? Object.fromEntries(value) : value instanceof Set ? [...value] : (value as object);
-        for (const [key, { value: own, get, enumerable }] of Object.entries(
-          Object.getOwnPropertyDescriptors(members),
-        )) {
-          // Compilers turn exports into getters. Other getters can have effects.
-          const member = get && enumerable && (path.length === 0 || "__esModule" in value) ? get.call(value) : own;
-          if (enumerable && !paths.has(member)) paths.set(member, [...path, key]);
-        }
-      }
-    }
-    return found;
-  }
 
   function offersOf({ schema }: TopicDefinition, { latest, earlier }: Question): Offers {
     const abilitiesOf = (
@@ -114,7 +92,7 @@ export async function hostModule(load: () => Promise<unknown>): Promise<void> {
   // Let Node end the process if the module awaits something that cannot happen.
   process.channel?.unref();
   try {
-    const found = definitionsIn(await load());
+    const found = find(await load()).topics;
     const definitions = [...found.keys()];
     // What the module has started, such as a connection to a database, may fail without affecting its definitions.
     process.on("uncaughtException", (error) => console.error(error));

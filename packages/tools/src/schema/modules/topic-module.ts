@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Clock, Timer } from "@pulsewire/runtime";
+import { definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { type ExportedTopic, hostModule, type Loaded, type Offers, type Question } from "./module-host.ts";
 
@@ -117,7 +118,7 @@ function startHost(file: string, { flags, isCommonJs }: Loader): ChildProcess {
     catch (error) { if (error?.code !== "ERR_REQUIRE_ESM") throw error; }`;
   // tsx adds calls of `__name` to the function when the command runs from its sources.
   const program = `const __name = (named) => named;
-    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); });`;
+    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn});`;
   // Modules read `process.argv[1]` to learn whether they are the main program.
   const args = [...process.execArgv, ...flags, "--no-warnings", "--input-type=module", "-e", program, process.execPath];
   return spawn(process.execPath, args, { stdio: ["ignore", "ignore", "pipe", "ipc"], serialization: "advanced" });

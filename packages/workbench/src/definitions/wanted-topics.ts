@@ -1,0 +1,250 @@
+import type {
+  InitialPosition,
+  SchemaInfo,
+  SubscriptionDefinition,
+  TopicDefinition,
+  TopicSetupPolicies,
+} from "@pulsewire/client";
+import {
+  deadLetterTopicOf,
+  describe,
+  isSameOption,
+  parseTopic,
+  resolveConsumerOptions,
+  slashWarning,
+} from "@pulsewire/client/resolvers";
+import { UsageError } from "../usage-error.ts";
+import { definitionsIn } from "./exported.ts";
+import { checkSetup, managedName, obstacleOf } from "./setup-checks.ts";
+
+/** Where definitions come from. */
+export interface DefinitionSource {
+  /** The name in errors, such as `src/topics.ts` or `the option topics`. */
+  readonly module: string;
+  /** An imported module, or a list of definitions and modules. */
+  readonly exports: unknown;
+}
+
+/** A subscription as its consumer would create it. */
+export interface WantedSubscription {
+  readonly name: string;
+  readonly initialPosition: InitialPosition;
+  readonly properties: Readonly<Record<string, string>>;
+}
+
+/** What the definitions say about one topic. */
+export interface WantedTopic {
+  /** The full name of a persistent topic. */
+  readonly name: string;
+  /** The export that owns the topic, or else the first that names it, such as `orders in src/topics.ts`. */
+  readonly origin: string;
+  /** Whether it has a `setup`, or stores the letters of a subscription. `apply` creates only such topics. */
+  readonly isOwned: boolean;
+  /** `undefined` creates a topic without partitions, and accepts any existing number. */
+  readonly partitions: number | undefined;
+  /** The declared policies. None of its members is `undefined`. */
+  readonly policies: TopicSetupPolicies;
+  /** The policies that keep brokers from deleting an owned topic. They apply only while it has no subscription at all. */
+  readonly idlePolicies: TopicSetupPolicies;
+  /** The definition with the topic's own schema. One without `setup` counts only if the topic is not owned. */
+  readonly definition: TopicDefinition | undefined;
+  /** The schema in a new cluster: that of the first source of its letters that has one, or else that of `definition`. */
+  readonly schema: SchemaInfo | undefined;
+  /** Set for a retry or dead-letter topic. `sources` are the full names of other wanted topics. */
+  readonly letters: { readonly kind: "retry" | "dead-letter"; readonly sources: readonly string[] } | undefined;
+  readonly subscriptions: readonly WantedSubscription[];
+}
+
+/** Brokers delete an empty topic without a subscription after a minute, together with its schema and policies. */
+const KEPT: TopicSetupPolicies = {
+  inactiveTopicPolicies: {
+    inactiveTopicDeleteMode: "delete_when_no_subscriptions",
+    maxInactiveDurationSeconds: 60,
+    deleteWhileInactive: false,
+  },
+};
+
+/**
+ * Returns the topics that definitions describe, with the retry and dead-letter topics of their subscriptions. Leaves out a
+ * topic that cannot be set up, such as a non-persistent one, if it has neither `setup` nor a subscription.
+ *
+ * Throws a `UsageError` that names the module and the export, for a bad definition, for two that disagree, and for a
+ * module without any.
+ *
+ * @example
+ * wantedTopics([{ module: "src/topics.ts", exports: await import("./topics.ts") }]);
+ */
+export function wantedTopics(sources: readonly DefinitionSource[]): WantedTopic[] {
+  const drafts = new Drafts();
+  for (const source of sources) {
+    requireDefinitions(source);
+    const { topics, subscriptions } = definitionsIn(source.exports);
+    const read = <T>(found: ReadonlyMap<T, string>, add: (definition: T, origin: string) => void): void => {
+      for (const [definition, name] of found) {
+        const origin = `${/^\d/.test(name) ? "item " : ""}${name} in ${source.module}`;
+        try {
+          add(definition, origin);
+        } catch (cause) {
+          // The client's errors start with their code.
+          throw new UsageError(`${origin}: ${(cause as Error).message.replace(/^Invalid\w+: /, "")}`, { cause });
+        }
+      }
+    };
+    read(topics, (definition, origin) => drafts.addTopic(definition, origin));
+    read(subscriptions, (definition, origin) => drafts.addSubscription(definition, origin));
+  }
+  return drafts.topics();
+}
+
+function requireDefinitions({ module, exports }: DefinitionSource): void {
+  const isEmpty = (value: unknown): boolean => Object.values(definitionsIn(value)).every(({ size }) => size === 0);
+  const index = Array.isArray(exports) ? exports.findIndex(isEmpty) : -1;
+  if (index >= 0) {
+    const given = describe((exports as unknown[])[index]);
+    throw new UsageError(`item ${index} in ${module} is ${given}, not a result of defineTopic or defineSubscription`);
+  }
+  if (!isEmpty(exports)) return;
+  if (Object(exports) !== exports || exports instanceof Promise) {
+    throw new UsageError(`${module} must be an imported module or a list of definitions, not ${describe(exports)}`);
+  }
+  const example = 'export const orders = defineTopic("orders", { setup: {} })';
+  throw new UsageError(`${module} has no definition of a topic or a subscription. Add one such as: ${example}`);
+}
+
+interface Draft {
+  origin: string;
+  isOwned: boolean;
+  partitions?: number;
+  readonly policies: Record<string, unknown>;
+  /** The first definition with a schema and `setup`, and the first with a schema only. */
+  readonly definitions: { owner?: TopicDefinition; reader?: TopicDefinition };
+  letters?: { kind: "retry" | "dead-letter"; readonly sources: string[] };
+  readonly subscriptions: Map<string, WantedSubscription>;
+  /** The value of each declared fact, and the export that has declared it. */
+  readonly facts: Map<string, { readonly value: unknown; readonly origin: string }>;
+}
+
+/** Joins the definitions of each topic. A fact that a definition omits agrees with every other definition. */
+class Drafts {
+  readonly #drafts = new Map<string, Draft>();
+
+  addTopic(definition: TopicDefinition, origin: string): void {
+    const { setup } = definition;
+    if (setup === undefined && obstacleOf(definition.name) !== undefined) return;
+    const name = managedName(definition.name);
+    const draft = this.#draftOf(name, origin, setup !== undefined);
+    const info = infoOf(definition);
+    if (info !== undefined) draft.definitions[setup === undefined ? "reader" : "owner"] ??= definition;
+    if (setup === undefined) return;
+    checkSetup(setup);
+    declare(draft, origin, `the schema of ${name}`, info && { ...info, name: "" });
+    declare(draft, origin, `the partitions of ${name}`, setup.partitions);
+    if (setup.partitions !== undefined) draft.partitions = setup.partitions;
+    for (const [policy, value] of Object.entries(setup.policies ?? {})) {
+      declare(draft, origin, `the policy ${policy} of ${name}`, value);
+      if (value !== undefined) draft.policies[policy] = value;
+    }
+  }
+
+  addSubscription(definition: SubscriptionDefinition, origin: string): void {
+    const options = resolveConsumerOptions(definition);
+    const { subscription, type, initialPosition, deadLetterPolicy } = options;
+    if (options.topicsPattern !== undefined) throw new TypeError("cannot set up a topicsPattern; list its topics");
+    if (!options.durable) throw new TypeError("cannot set up a NonDurable subscription, which ends with its consumers");
+    const slash = slashWarning(definition.deadLetterPolicy, options);
+    if (slash !== undefined) throw new TypeError(slash);
+    const properties = { ...options.subscriptionProperties };
+    const wanted = { name: subscription, initialPosition, properties };
+    const retry = options.retryPolicy?.retryLetterTopic;
+    // The consumer reads its retry topic after all others.
+    for (const topic of retry === undefined ? options.topics : options.topics.slice(0, -1)) {
+      const draft = this.#draftOf(managedName(topic, subscription), origin, false);
+      const dead = deadLetterPolicy && parseTopic(deadLetterTopicOf(options, topic)).toString();
+      const keeping = deadLetterPolicy?.initialSubscriptionName;
+      const facts = {
+        type,
+        initialPosition,
+        subscriptionProperties: properties,
+        "letter topics": [retry, dead, keeping],
+      };
+      for (const [fact, value] of Object.entries(facts)) {
+        declare(draft, origin, `the ${fact} of the subscription ${subscription} of ${topic}`, value);
+      }
+      draft.subscriptions.set(subscription, wanted);
+      if (retry !== undefined) this.#addLetters("retry", retry, topic, origin, wanted);
+      // Brokers start the initial subscription of a producer at the first message.
+      const kept =
+        keeping === undefined ? undefined : { name: keeping, initialPosition: "Earliest" as const, properties: {} };
+      if (dead !== undefined) this.#addLetters("dead-letter", dead, topic, origin, kept);
+    }
+  }
+
+  topics(): WantedTopic[] {
+    return [...this.#drafts].map(([name, draft]) => {
+      const { origin, isOwned, partitions, policies, letters } = draft;
+      const subscriptions = [...draft.subscriptions.values()];
+      const isAtRisk = isOwned && subscriptions.length === 0 && policies.inactiveTopicPolicies === undefined;
+      const idlePolicies = isAtRisk ? KEPT : {};
+      const definition = definitionOf(draft);
+      const schema = this.#schemaOf(name, new Set());
+      return { name, origin, isOwned, partitions, policies, idlePolicies, definition, schema, letters, subscriptions };
+    });
+  }
+
+  #addLetters(
+    kind: "retry" | "dead-letter",
+    name: string,
+    source: string,
+    origin: string,
+    subscription: WantedSubscription | undefined,
+  ): void {
+    const draft = this.#draftOf(managedName(name, subscription?.name), origin, name !== source);
+    if (name === source) return;
+    draft.letters ??= { kind, sources: [] };
+    if (!draft.letters.sources.includes(source)) draft.letters.sources.push(source);
+    // A definition of the same subscription comes first.
+    if (subscription !== undefined && !draft.subscriptions.has(subscription.name)) {
+      draft.subscriptions.set(subscription.name, subscription);
+    }
+  }
+
+  #draftOf(name: string, origin: string, owns: boolean): Draft {
+    const draft: Draft = this.#drafts.get(name) ?? {
+      origin,
+      isOwned: false,
+      policies: {},
+      definitions: {},
+      subscriptions: new Map(),
+      facts: new Map(),
+    };
+    this.#drafts.set(name, draft);
+    return owns && !draft.isOwned ? Object.assign(draft, { origin, isOwned: true }) : draft;
+  }
+
+  /** @param seen Topics can store each other's letters. */
+  #schemaOf(name: string, seen: Set<string>): SchemaInfo | undefined {
+    if (seen.has(name)) return undefined;
+    seen.add(name);
+    const draft = this.#drafts.get(name) as Draft;
+    const inherited = draft.letters?.sources.map((source) => this.#schemaOf(source, seen)).find(Boolean);
+    return inherited ?? infoOf(definitionOf(draft));
+  }
+}
+
+/** Notes a fact, unless it is `undefined`. Throws if another definition has declared it differently. */
+function declare({ facts }: Draft, origin: string, fact: string, value: unknown): void {
+  if (value === undefined) return;
+  const earlier = facts.get(fact) ?? { value, origin };
+  if (!isSameOption(earlier.value, value)) throw new TypeError(`disagrees with ${earlier.origin} about ${fact}`);
+  facts.set(fact, earlier);
+}
+
+function definitionOf({ isOwned, definitions }: Draft): TopicDefinition | undefined {
+  return isOwned ? definitions.owner : definitions.reader;
+}
+
+/** Returns `undefined` for a schema that clients do not register. */
+function infoOf(definition: TopicDefinition | undefined): SchemaInfo | undefined {
+  const info = definition?.schema?.info;
+  return info?.type === "BYTES" || info?.type === "NONE" ? undefined : info;
+}
