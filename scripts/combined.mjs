@@ -9,6 +9,7 @@ const target = join(root, "dist", "pulsewire");
 /**
  * Returns the CommonJS module of an entry. If the project also has the separate package in the same version, the module
  * exports the objects of that package, so that no class exists twice. Bundlers accept a missing package inside `try`.
+ * For an `import`, Node finds the exported names through the last line, which must keep its form.
  */
 const choosing = ({ name, version }, entry, file) => `let version, separate;
 try {
@@ -17,7 +18,8 @@ try {
 } catch (error) {
   if (version !== undefined) throw error;
 }
-module.exports = separate ?? require("./own-${file}");
+if (separate !== undefined) module.exports = separate;
+else module.exports = require("./own-${file}");
 `;
 
 function addPackage(name) {

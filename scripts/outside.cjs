@@ -77,7 +77,8 @@ function loadPeer(user, specifier, requiring) {
     if (!isMissing(cause, name)) throw cause;
     const isOurs = name === "@pulsewire/client";
     try {
-      if (isOurs && !isBundled) return module.require(specifier.slice(1));
+      // webpack warns about `module.require` with a variable.
+      if (isOurs && !isBundled) return Reflect.get(module, "require").call(module, specifier.slice(1));
     } catch (error) {
       if (!isMissing(error, "pulsewire")) throw error;
     }

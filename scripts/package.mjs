@@ -2,7 +2,7 @@
 //   node ../../scripts/package.mjs   from a package's folder
 //
 // Node runs the CommonJS modules, whether a program uses `import` or `require`: the ES modules only export the same
-// objects again, once for Node and once for bundlers. A class therefore exists once in a process, and the package loads in half the time. Bundlers for
+// objects again. A class therefore exists once in a process, and the package loads in half the time. Bundlers for
 // browsers use the ES modules in `dist/browser`. Private packages, and the dependencies that are not listed in
 // package.json, are bundled.
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -116,18 +116,21 @@ function writeCommonJs(chunks) {
 }
 
 /**
- * Writes the ES modules that export what a CommonJS module exports. The one for Node loads it with `require`, because an
- * `import` analyses the text of the module first and takes twice as long. Bundlers need the `import`.
+ * Writes the ES module that exports what a CommonJS module exports, in the plain form that every bundler and tracer follows.
+ * If the package has the condition `module`, only bundlers get that form. Node then gets a module that calls `require`,
+ * because an `import` analyses the text of the CommonJS module first.
  */
 function writeExports({ name, exports }) {
   const file = `./${name}.cjs`;
   const names = exports.filter((exported) => exported !== "default").sort();
   const hasDefault = names.length < exports.length;
   // In Node, the default import of a CommonJS module is the object with all its exports.
-  const bundled = [
-    ...(hasDefault ? [`import all from ".${file}";`, "export default all.default ?? all;"] : []),
-    `export { ${names.join(", ")} } from ".${file}";`,
+  const plain = (path) => [
+    ...(hasDefault ? [`import all from "${path}";`, "export default all.default ?? all;"] : []),
+    `export { ${names.join(", ")} } from "${path}";`,
   ];
+  if (manifest.exports["."].import.module === undefined)
+    return writeModule(`${name}.js`, `${plain(file).join("\n")}\n`);
   const required = [
     'import { createRequire } from "node:module";',
     "let all;",
@@ -142,7 +145,16 @@ function writeExports({ name, exports }) {
     `export const { ${names.join(", ")} } = all;`,
   ];
   writeModule(`${name}.js`, `${required.join("\n")}\n`);
-  writeModule(`module/${name}.js`, `${bundled.join("\n")}\n`);
+  writeModule(`module/${name}.js`, `${plain(`.${file}`).join("\n")}\n`);
+}
+
+/**
+ * Writes a module for browsers. Safari lacks `Symbol.asyncDispose`, so the method gets the key that compiled `await using`
+ * and polyfills use there. The sources cannot name that key, because declarations need the well-known symbol.
+ */
+function writeForPages({ fileName, code }) {
+  const key = '[Symbol.asyncDispose ?? Symbol.for("Symbol.asyncDispose")]';
+  writeModule(`browser/${fileName}`, code.replaceAll("[Symbol.asyncDispose]", key));
 }
 
 /**
@@ -172,7 +184,7 @@ async function buildLinked() {
   const { modules, inputs } = await compile({ ...forNode, entryPoints: all });
   const { chunks, pages } = await link(modules, { all, node, browser }, hooks);
   writeCommonJs(chunks);
-  for (const { fileName, code } of pages) writeModule(`browser/${fileName}`, code);
+  for (const page of pages) writeForPages(page);
   return inputs;
 }
 
@@ -184,7 +196,7 @@ async function buildBundled() {
   writeCommonJs(await Promise.all(built.files.map((file) => convert(file, hooks))));
   const forPages = [pageStubs(settings.pageStubs ?? []), importedLibraries];
   const pages = await bundle({ alias, external, entryPoints: browser, plugins: forPages });
-  for (const { fileName, code } of pages.files) writeModule(`browser/${fileName}`, code);
+  for (const page of pages.files) writeForPages(page);
   return [...built.inputs, ...pages.inputs];
 }
 

@@ -9,6 +9,7 @@ import { outputOf } from "../support/process.ts";
 import { forSuite, runsAll } from "../support/suite-options.ts";
 import { pack, tarballOf } from "../support/tarballs.ts";
 import { testApplications } from "./applications.ts";
+import { testBuiltFiles } from "./built-files.ts";
 import { servePages, testBundler, testPageSize } from "./bundlers.ts";
 import { testClone } from "./clone.ts";
 import { testDropIn } from "./drop-in.ts";
@@ -51,6 +52,7 @@ describe("installed with scripts disabled", () => {
     describe("types", testTypes);
     testEditor();
     testLazyLoading();
+    testBuiltFiles();
     describe("errors", () => testErrors(cluster));
     describe("runtimes", () => testRuntimes(cluster));
     describe("esbuild", () => testBundler("esbuild", cluster));

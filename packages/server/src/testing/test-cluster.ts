@@ -209,7 +209,7 @@ export class TestCluster implements AsyncDisposable {
    * Resolves when nothing is in flight: the cluster and its clients have read and processed everything that was sent,
    * including acknowledgements. Waits for the application's code that processes messages in `consumer.run`, a message
    * listener or a `for await` loop. For code that calls `receive`, see `untilAcknowledged`. With `clock: "virtual"`, time
-   * can move ahead by some hundred milliseconds, because clients collect messages and acknowledgements for up to 100 ms.
+   * can move ahead by some hundred milliseconds, because a client collects messages and acknowledgements for up to 100 ms.
    * It also moves to the end of a batch that `runBatches` is waiting to fill, and of the delay after which a consumer of a
    * Failover subscription becomes active, however far away these are.
    *

@@ -30,7 +30,7 @@ async function cancel(source: PulsarAdmin, options: MoveOptions, runtime: Server
   const moving = states.flatMap(([name, state]) => (state?.stage === "switching" ? [name] : []));
   if (moving.length > 0) {
     const advice = "Complete the move with --switch, or cancel only other namespaces with --namespaces";
-    const message = `Nothing was changed, because clients already move to the target: ${moving.join(", ")}. ${advice}`;
+    const message = `Nothing was changed, because the clients already move to the target: ${moving.join(", ")}. ${advice}`;
     throw new MoveError("ClientsMoving", message);
   }
   const copying = states.flatMap(([name, state]) => (state?.stage === "copying" ? [{ name, ...state }] : []));

@@ -42,7 +42,7 @@ export function topicPath(topic: unknown): string {
 /** Returns the name of a topic to create. Throws if producers and consumers would trim it, and so use another topic. */
 export function newTopicName(topic: string): string {
   if (typeof topic !== "string" || topic === topic.trim()) return topic;
-  const detail = `cannot create ${describe(topic)}, because clients ignore the blanks around a name; trim it`;
+  const detail = `cannot create ${describe(topic)}, because a client ignores the blanks around a name; trim it`;
   throw new PulsarError("InvalidTopicName", detail);
 }
 

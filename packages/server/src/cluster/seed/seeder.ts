@@ -240,7 +240,7 @@ export class Seeder {
     return state;
   }
 
-  /** Deletes the topics that this seed has created. A resumed topic stays, because clients may have used it. */
+  /** Deletes the topics that this seed has created. A resumed topic stays, because a client may have used it. */
   async #deleteCreated(): Promise<void> {
     const { unfinishedSeeds } = this.#admin.resources;
     for (const [topic, state] of this.#states) {
