@@ -55,6 +55,8 @@ export async function buildPlayground() {
       entryNames: "[name]-[hash]",
       format: "esm",
       splitting: true,
+      // Safari lacks this symbol. An import would not come first, because shared chunks run before the entry.
+      banner: { js: 'Symbol.asyncDispose??=Symbol.for("Symbol.asyncDispose");' },
       conditions: ["source", "module"],
       // Only `pulsarHandlers` imports MSW, and the playground does not use it.
       external: ["msw"],
