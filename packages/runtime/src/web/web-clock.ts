@@ -34,17 +34,17 @@ export const webClock: Clock = {
     return { cancel: () => clearInterval(handle) };
   },
   soon(callback: () => void): void {
-    // workerd has no channels if its compatibility date is before August 2025.
-    if (typeof MessageChannel === "undefined") {
+    try {
+      // Use a message to start a new task, because browsers delay nested timers by at least 4 ms.
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => {
+        port1.close();
+        callback();
+      };
+      port2.postMessage(undefined);
+    } catch {
+      // workerd lacks the class before the compatibility date August 2025, and in the Edge runtime of Next.js it throws.
       setTimeout(callback, 0);
-      return;
     }
-    // Use a message to start a new task, because browsers delay nested timers by at least 4 ms.
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      callback();
-    };
-    port2.postMessage(undefined);
   },
 };
