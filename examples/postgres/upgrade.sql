@@ -12,4 +12,7 @@ ALTER TABLE outbox_counter RENAME TO relay_counter;
 ALTER TABLE relay_counter RENAME id TO value;
 
 CREATE TABLE totals_events (event_id text PRIMARY KEY, counted_at timestamptz NOT NULL DEFAULT now());
+
+ALTER TABLE relay_counter REPLICA IDENTITY FULL;
+ALTER TABLE totals_position REPLICA IDENTITY FULL;
 COMMIT;

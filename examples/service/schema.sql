@@ -10,3 +10,5 @@ CREATE TABLE charges (
 
 -- The service updates this row to learn whether the database accepts writes.
 CREATE TABLE heartbeat AS SELECT now() AS at;
+-- Under logical replication, PostgreSQL updates a table without a primary key only with this setting.
+ALTER TABLE heartbeat REPLICA IDENTITY FULL;

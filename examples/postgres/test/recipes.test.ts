@@ -20,7 +20,11 @@ const sumOf = (list: Order[]) => list.reduce((sum, { amount }) => sum + amount, 
 const byCustomer = (list: Order[]) => list.toSorted((a, b) => a.customer.localeCompare(b.customer));
 
 const db = new Client();
-before(() => db.connect());
+before(async () => {
+  await db.connect();
+  // Change capture and upgrades use such a publication, under which updates need a replica identity.
+  await db.query("CREATE PUBLICATION everything FOR ALL TABLES");
+});
 after(() => db.end());
 
 async function add(list: Order[]) {
