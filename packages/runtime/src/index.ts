@@ -76,6 +76,7 @@ export type { Random } from "./random.ts";
 export { type Credentials, isHeaderValue, refreshChallenge } from "./reach/credentials.ts";
 export { HostRotation } from "./reach/host-rotation.ts";
 export { ReachError } from "./reach/reach-error.ts";
+export { redirectOf } from "./reach/redirects.ts";
 export {
   dropsTls,
   hostAndPort,

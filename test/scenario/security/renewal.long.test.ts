@@ -373,6 +373,17 @@ describe("tls_client_auth", () => {
     expect(requests[0]).toEqual(request("old", "billing"));
   });
 
+  it.each([{ client_id: "billing", client_secret: "" }, 'data:,{"client_id":"billing","client_secret":""}'])(
+    "takes an empty secret for none: %j",
+    async (credentials) => {
+      const { url, requests, cluster, caFile, own } = await startIssuer();
+      const tls = { caFile, certFile: own.certFile, keyFile: own.keyFile };
+      const authentication = oauth2Authentication({ issuerUrl: url, credentials, tls });
+      await new PulsarAdmin({ serviceUrl: cluster.adminUrl, authentication }).tenants.list();
+      expect(requests).toEqual([request("old", "billing")]);
+    },
+  );
+
   it("works through compat, which also presents the certificate beside a secret", async () => {
     const { url, requests, cluster, caFile, own } = await startIssuer();
     const files = { issuer_url: url, tls_cert_file: own.certFile, tls_key_file: own.keyFile };

@@ -171,3 +171,39 @@ it.each(["serviceUrl", "serviceUrlTls"] as const)("a gateway relays clients with
   for (let i = 0; i < 6; i++) await client.createProducer({ topic: `${name}-${i}` });
   expect(await new PulsarAdmin({ serviceUrl: gateway.adminUrl }).tenants.list()).toContain("public");
 });
+
+describe("a certificate from an intermediate authority", () => {
+  const issued = {};
+  let chained: Cluster;
+  beforeAll(async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "pulsewire-chain-"));
+    const issue = (name, more = "") => {
+      const key = `-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout ${name}.key`;
+      const line = `req -x509 ${key} -out ${name}.crt -subj /CN=${name} ${more}`;
+      execFileSync("openssl", line.trim().split(" "), { cwd, stdio: "ignore" });
+      issued[name] = readFileSync(join(cwd, `${name}.crt`), "utf8");
+    };
+    issue("root");
+    issue("intermediate", "-CA root.crt -CAkey root.key");
+    issue("sibling", "-CA root.crt -CAkey root.key");
+    issue("broker", "-CA intermediate.crt -CAkey intermediate.key -addext subjectAltName=IP:127.0.0.1,DNS:localhost");
+    const key = readFileSync(join(cwd, "broker.key"), "utf8");
+    rmSync(cwd, { recursive: true });
+    chained = await startCluster({ tls: { cert: issued.broker + issued.intermediate, key } });
+  });
+  afterAll(() => chained.close());
+  const listTenants = (ca) => new PulsarAdmin({ serviceUrl: chained.adminUrlTls, tls: { ca } }).tenants.list();
+
+  it.each(["root", "intermediate"])("is trusted with only the %s authority", async (name) => {
+    for (const serviceUrl of [chained.serviceUrlTls, chained.adminUrlTls.replace("https", "wss")]) {
+      expect(await roundTrip({ serviceUrl, tls: { ca: issued[name] } })).toBe("over TLS");
+    }
+    expect(await listTenants(issued[name])).toContain("public");
+  });
+
+  it("is refused with another authority below the same root", async () => {
+    const tls = { ca: issued.sibling };
+    await expect(roundTrip({ serviceUrl: chained.serviceUrlTls, tls })).rejects.toThrow("issuer certificate");
+    await expect(listTenants(issued.sibling)).rejects.toThrow("issuer certificate");
+  });
+});

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { type ClientRuntime, deferred } from "@pulsewire/runtime";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { CoreAdmin } from "../admin/core-admin.ts";
 import { FullClient } from "../client.ts";
 import { fixedKeys } from "../crypto/crypto-key-reader.ts";
@@ -187,6 +187,23 @@ describe("OAuth 2.0 authentication", () => {
     await expect.poll(() => broker.of(CommandType.AUTH_RESPONSE).length > 0 || !producer.isConnected).toBe(true);
     expect(broker.of(CommandType.AUTH_RESPONSE).map(({ response }) => text(response?.authData))).toEqual(answers);
     expect(producer.isConnected).toBe(hasNewer);
+  });
+
+  it.each([301, 302, 303, 307, 308])("sends the secret to no other address after status %i", async (status) => {
+    const { runtime, forms, url } = await startIssuer(() => Response.redirect(`${url}/elsewhere`, status));
+    const fetch = vi.spyOn(runtime.network, "fetch");
+    const token = oauth2Authentication({ issuerUrl: url, credentials }).authData(undefined, runtime);
+    await expect(token).rejects.toMatchObject({ retryable: true, message: expect.stringContaining("it redirects") });
+    expect(forms).toHaveLength(1);
+    // workerd rejects the mode "error".
+    expect(fetch.mock.lastCall[0].redirect).toBe("manual");
+  });
+
+  it("sends an empty secret if it has no certificate", async () => {
+    const { runtime, forms, url } = await startIssuer();
+    const options = { issuerUrl: url, credentials: { client_id: "me", client_secret: "" } };
+    await oauth2Authentication(options).authData(undefined, runtime);
+    expect(forms.map((form) => form.get("client_secret"))).toEqual([""]);
   });
 
   it("needs a secret unless an https issuer gets a certificate", () => {

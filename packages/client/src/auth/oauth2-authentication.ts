@@ -5,6 +5,7 @@ import {
   dropsTls,
   fromAnyBase64,
   NetworkError,
+  redirectOf,
   Timeout,
 } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, toPulsarError } from "../errors/errors.ts";
@@ -36,8 +37,8 @@ export interface OAuth2Options {
    */
   wellKnownMetadataPath?: string;
   /**
-   * The client's id and secret, or a key file with them: a path, a `file:` URL or a `data:` URL. Without a secret, the
-   * certificate in `tls` identifies the client (`tls_client_auth`).
+   * The client's id and secret, or a key file with them: a path, a `file:` URL or a `data:` URL. Without a secret, or with
+   * an empty one, the certificate in `tls` identifies the client (`tls_client_auth`).
    */
   credentials: OAuth2ClientCredentials | Pick<OAuth2ClientCredentials, "client_id"> | string;
   /** The audience of the token: the service that accepts it. */
@@ -142,8 +143,11 @@ function hasCertificate(issuerUrl: string, tls: ClientTlsOptions = {}): boolean 
 
 function checkCredentials(value: unknown, isCertified: boolean): Client {
   const { client_id: id, client_secret: secret } = (value ?? {}) as Partial<OAuth2ClientCredentials>;
-  const isProven = typeof secret === "string" || (secret === undefined && isCertified);
-  if (typeof id === "string" && id !== "" && isProven) return value as Client;
+  if (typeof id === "string" && id !== "") {
+    // Templates of key files leave the secret empty if a certificate replaces it.
+    if (isCertified && (secret === undefined || secret === "")) return { client_id: id };
+    if (typeof secret === "string") return { client_id: id, client_secret: secret };
+  }
   throw new InvalidConfigurationError(
     "credentials must be an object or a key file with client_id and client_secret; " +
       "with an https issuer, a certificate in tls can replace the secret",
@@ -226,10 +230,11 @@ class TokenIssuer {
   async #ask(runtime: ClientRuntime): Promise<string> {
     const { credentials, issuerUrl, tls } = this.#options;
     this.#tls ??= openTls(tls, runtime);
-    const client: Client =
+    const isCertified = hasCertificate(issuerUrl, tls);
+    const client =
       typeof credentials === "string"
-        ? await keyFile(credentials, runtime, hasCertificate(issuerUrl, tls))
-        : credentials;
+        ? await keyFile(credentials, runtime, isCertified)
+        : checkCredentials(credentials, isCertified);
     const hasSecret = client.client_secret !== undefined;
     const metadata = await this.#metadata(runtime);
     const { token_endpoint_auth_methods_supported: methods, mtls_endpoint_aliases: aliases } = metadata;
@@ -266,7 +271,8 @@ class TokenIssuer {
     if (scope !== undefined) body.set("scope", scope);
     const pair = [client_id, client_secret ?? ""].map(encodeURIComponent).join(":");
     const headers = usesBasic ? { authorization: `Basic ${btoa(pair)}` } : {};
-    return new Request(endpoint, { method: "POST", headers, body, redirect: "error" });
+    // The secret must follow no redirect, and workerd does not support the mode "error".
+    return new Request(endpoint, { method: "POST", headers, body, redirect: "manual" });
   }
 
   #metadata(runtime: ClientRuntime): Promise<Record<string, unknown>> {
@@ -289,6 +295,13 @@ class TokenIssuer {
       response = await runtime.network.fetch(request, { timeoutMs, ...(tls === undefined ? {} : { tls }) });
     } catch (error) {
       throw failed(`cannot reach the issuer at ${url}: ${toPulsarError(error).message}`, error, true);
+    }
+    if (response.type === "opaqueredirect" || redirectOf(response, new URL(url)) !== undefined) {
+      throw failed(
+        `cannot reach the issuer at ${url}: it redirects, and credentials follow no redirect`,
+        undefined,
+        true,
+      );
     }
     const body = await parsed(response);
     if (response.ok && body !== undefined) return body;

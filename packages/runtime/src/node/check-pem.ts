@@ -49,15 +49,17 @@ export function checkCertificates(pem: NamedPem): X509Certificate {
 }
 
 function privateKeyIn(pem: NamedPem, passphrase: string | undefined): KeyObject {
-  if (!/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem.text)) throw lacking(pem, "a private key");
-  const isEncrypted = /BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/.test(pem.text);
+  // The file can also contain certificates, and Deno parses only a text that has nothing but the key.
+  const key = /-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*-----|$)/s.exec(pem.text)?.[0];
+  if (key === undefined) throw lacking(pem, "a private key");
+  const isEncrypted = /BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/.test(key);
   if (isEncrypted && passphrase === undefined) {
     // Only the API has an option for it.
     const option = /^(tls\.|privateKeyPath)/.test(pem.name) ? "set passphrase beside it, or " : "";
     throw new TypeError(`${pem.name} is protected by a passphrase; ${option}remove it with "openssl pkey"`);
   }
   try {
-    return loadCrypto().createPrivateKey(isEncrypted ? { key: pem.text, passphrase } : pem.text);
+    return loadCrypto().createPrivateKey(isEncrypted ? { key, passphrase } : key);
   } catch (cause) {
     const wrong = isEncrypted ? "the passphrase is wrong, or " : "";
     throw new TypeError(`${pem.name}: ${wrong}the private key is damaged or incomplete`, { cause });

@@ -1,4 +1,4 @@
-import { generateKeyPairSync, sign, X509Certificate } from "node:crypto";
+import crypto, { generateKeyPairSync, sign, X509Certificate } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { Socket } from "node:net";
 import { tmpdir } from "node:os";
@@ -65,6 +65,18 @@ it.each([
   write({ [second]: next[second] });
   expect(presented()).toBe("new");
   expect(logger.warn).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ["cert", "key"],
+  ["key", "cert"],
+])("takes a file with the %s and then the %s, and parses only its key, as Deno requires", (first, second) => {
+  const pair = certify("both");
+  const both = `Bag Attributes\n${pair[first]}${pair[second]}`;
+  const parse = vi.spyOn(crypto, "createPrivateKey");
+  onTestFinished(() => parse.mockRestore());
+  expect(mount({ cert: both, key: both }).presented()).toBe("both");
+  expect(parse.mock.calls).toEqual([[pair.key.trim()]]);
 });
 
 it("shares a context between connections only if they trust the same authorities", () => {

@@ -40,9 +40,11 @@ export class SecureContexts {
     // Cleaning a bundle takes milliseconds too, and one that is already in use is clean.
     const texts = textsOf(tls, (ca) => this.#recent.find((entry) => entry.texts.ca === ca)?.texts.ca ?? pemText(ca));
     const known = this.#recent.find((entry) => areSame(entry.texts, texts));
-    const entry = known ?? { texts, context: loadTls().createSecureContext(texts) };
+    // As in Java and curl, a chain can end at any authority that the settings name, also at an intermediate one.
+    const options = { ...texts, allowPartialTrustChain: texts.ca !== undefined };
+    const entry = known ?? { texts, context: loadTls().createSecureContext(options) };
     this.#recent = [entry, ...this.#recent.filter((other) => other !== entry)].slice(0, CONTEXTS_MAX);
     // Bun and Deno need the texts, because they ignore the context in some of their modules.
-    return { ...texts, secureContext: entry.context };
+    return { ...options, secureContext: entry.context };
   }
 }
