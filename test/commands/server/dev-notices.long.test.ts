@@ -161,3 +161,32 @@ it("prints a refusal that ends the command, but none that the producer's second 
     "Schema refused on differs, for a producer",
   ]);
 });
+
+it("prints the whole link to a letter in a topic with a long name", async () => {
+  const { dev, client } = await start();
+  const topic = `${"订".repeat(120)}-billing-DLQ`;
+  await client.send(topic, "apples", { properties: ORIGIN });
+  const { searchParams } = new URL(await dev.printed(/(http:\S+messages\?\S+)\n/));
+  expect([...searchParams.values()]).toEqual([`public/default/${topic}`, expect.stringMatching(/^\d+:0:-1/)]);
+});
+
+it.each([
+  [[], false],
+  [["--clusters", "east"], false],
+  [["--pitfalls"], true],
+])("with %j, reports never-acknowledged: %s", async (flags, isReported) => {
+  const { client, finish } = await start(...flags);
+  const worker = await client.subscribe({ topic: "orders", subscription: "billing" });
+  for (const fruit of ["apples", "pears"]) await client.send("orders", fruit).then(() => worker.receive());
+  await worker.close();
+  expect((await finish()).includes("never-acknowledged")).toBe(isReported);
+});
+
+it("names allowedOrigins once for each refused origin, and for at most 20", async () => {
+  const { adminUrl, finish } = await start();
+  const origins = Array.from({ length: 25 }, (_, index) => `http://shop${index}.test:5173`);
+  for (const origin of ["http://localhost:5173", ...origins.flatMap((one) => [one, one])]) {
+    await (await fetch(`${adminUrl}/admin/v2/clusters`, { headers: { origin } })).text();
+  }
+  expect((await finish()).match(/(?<=allowedOrigins=).*/g)).toEqual(origins.slice(0, 20));
+});

@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { project, startDev } from "./dev-process.ts";
 
 const node = (program: string) => ["--", process.execPath, "-e", program];
@@ -132,6 +132,77 @@ describe("the folder", () => {
     expect([await addOrder(folder, ...flags), await addOrder(folder, ...flags, "--reset")]).toEqual([1, 1]);
   });
 
+  it("is reset only for the clusters that the command names, and for none if one of them runs", async () => {
+    const folder = project();
+    const witnesses = ["", "east/", "west/"].map((name) => join(folder, "my data", name, "metadata/witness"));
+    const run = (...flags: string[]) => startDev(folder, "--data-dir", "my data", ...flags, "--", "true").ended;
+    await run();
+    await run("--clusters", "east,west");
+    for (const witness of witnesses) writeFileSync(witness, "");
+    expect(await run("--reset")).toEqual({
+      code: 1,
+      output: expect.stringContaining(
+        "\n  pulsewire dev --clusters east,west --port 0 --http-port 0 --data-dir 'my data' --reset -- true\n",
+      ),
+    });
+    await startDev(folder, "--data-dir", "my data", "--clusters", "west").urls();
+    expect(await run("--reset", "--clusters", "east,west")).toEqual({
+      code: 1,
+      output: expect.stringContaining("west is in use"),
+    });
+    expect(witnesses.map(existsSync)).toEqual([true, true, true]);
+    expect(await run("--reset", "--clusters", "east")).toMatchObject({ code: 0 });
+    expect(witnesses.map(existsSync)).toEqual([true, false, true]);
+  });
+
+  it("keeps the user's files in a reset, such as the seed of the same command", async () => {
+    const folder = project();
+    await addOrder(folder);
+    writeFileSync(join(folder, ".pulsewire/seed.yaml"), "- { topic: orders, messages: [{ value: a }, { value: b }] }");
+    expect(await addOrder(folder, "--reset", "--seed", ".pulsewire/seed.yaml")).toBe(3);
+  });
+
+  it.each([
+    ["metadata", 1, true],
+    ["bookies/1/VERSION", 0, true],
+    ["bookies/1/index", 0, true],
+    ["FORMAT", 1, false],
+  ])("names --reset if %s is missing and a reset helps", async (name, code, helps) => {
+    const folder = project();
+    await addOrder(folder);
+    rmSync(join(folder, ".pulsewire", name), { recursive: true });
+    const damaged = await startDev(folder, "--", "true").ended;
+    expect([damaged.code, damaged.output.includes("--reset")]).toEqual([code, helps]);
+    const reset = await startDev(folder, "--reset", "--", "true").ended;
+    expect([reset.code === 0, reset.output.includes("--reset")]).toEqual([helps, !helps]);
+  });
+
+  it("fills the .gitignore that a full disk has left empty", async () => {
+    const folder = project();
+    mkdirSync(join(folder, ".pulsewire/east"), { recursive: true });
+    writeFileSync(join(folder, ".pulsewire/.gitignore"), "");
+    await startDev(folder, "--clusters", "east", "--", "true").ended;
+    expect(readFileSync(join(folder, ".pulsewire/.gitignore"), "utf8")).toBe("*\n");
+  });
+
+  it.each([
+    [998, [], undefined],
+    [999, [], "99.9 % used, and diskUsageThreshold is 0.999"],
+    [960, ["--set", "diskUsageThreshold=0.95"], "96 % used, and diskUsageThreshold is 0.95"],
+  ])("on a disk with %i of 1,000 GB in use and %j", async (used, flags, reason) => {
+    const folder = project();
+    writeFileSync(
+      join(folder, "disk.cjs"),
+      `const { promises } = require("fs"), { statfs } = promises, free = ${1000 - used};
+       promises.statfs = async (path) => ({ ...(await statfs(path)), bsize: 1e9, blocks: 1000, bfree: free, bavail: free });
+       require("module").syncBuiltinESMExports();`,
+    );
+    vi.stubEnv("NODE_OPTIONS", "--require ./disk.cjs");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    if (reason === undefined) expect(await addOrder(folder, ...flags)).toBe(1);
+    else expect((await startDev(folder, ...flags, "--", "true").ended).output).toContain(reason);
+  });
+
   it("is neither used nor reset by a second dev, and a busy port names its flag", async () => {
     const folder = project();
     const { adminUrl } = await startDev(folder).urls();
@@ -155,7 +226,15 @@ describe("the folder", () => {
     await startDev(data, "--data-dir", ".", "--", "true").ended;
     const linked = project();
     symlinkSync(data, join(linked, ".pulsewire"));
-    for (const [folder, ...flags] of [[foreign], [linked], [data, "--data-dir", "."]] as [string, ...string[]][]) {
+    const region = project();
+    mkdirSync(join(region, ".pulsewire"));
+    symlinkSync(data, join(region, ".pulsewire/east"));
+    for (const [folder, ...flags] of [
+      [foreign],
+      [linked],
+      [data, "--data-dir", "."],
+      [region, "--clusters", "east"],
+    ] as [string, ...string[]][]) {
       const result = await startDev(folder, "--reset", ...flags).ended;
       expect(result).toEqual({ code: 1, output: expect.stringMatching(/^--reset: .*nothing was deleted/) });
     }
@@ -176,6 +255,7 @@ it.each([
   [["--", "node worker.js"], 127, "write its words without quotes"],
   [["--", "/"], 126, "it is not an executable file"],
   [["node", "--version"], 1, "Put -- before the command: pulsewire dev --port 0 --http-port 0 -- node --version"],
+  [["node"], 1, "\nYarn 1 and npm exec remove the --."],
   [["--", "--reset"], 1, "Put the options of dev before --"],
   [["--rest"], 1, "Did you mean --reset?"],
 ])("rejects %j", async (args, code, text) => {

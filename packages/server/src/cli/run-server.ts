@@ -45,7 +45,9 @@ async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Pro
     });
     await seed(cluster, options.seeds);
   } catch (error) {
-    return failedToStart(error, options?.cluster, bookiesFlag, log.fatal);
+    const code = failedToStart(error, options?.cluster, bookiesFlag, log.fatal);
+    if (options !== undefined) await input.afterFailure?.(error, options);
+    return code;
   }
   using _following = options.cluster.pitfalls ? pitfalls.follow(cluster, createNodeRuntime().clock) : undefined;
   using foreground =

@@ -15,6 +15,7 @@ import { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
 import { upgradePolicies } from "../broker/resources/policy-upgrade.ts";
 import { bootstrapResources, Resources } from "../broker/resources/resources.ts";
 import type { ListenerPorts } from "../listeners/broker-listeners.ts";
+import { refusalLog } from "../listeners/refusal-log.ts";
 import { ServerLog } from "../log/server-log.ts";
 import {
   createMemoryMetadata,
@@ -86,6 +87,7 @@ interface Base extends BookiesOptions {
   openConsumers: OpenConsumers;
   offloadedObjects: OffloadedObjects;
   pitfalls: PitfallWatch | undefined;
+  onRefused: (reason: string) => void;
 }
 
 /** The running parts of a cluster. */
@@ -233,6 +235,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
     statistics: new MetadataStatistics(),
     damage: new DamageWatch({ clock, session, log, options }),
     recovered: new RecoveryStatistics(),
+    onRefused: refusalLog((reason) => log?.write("warn", reason)),
     pool: new EntryPool({
       bytesMax: options.memoryLimitBytes * ENTRIES_SHARE,
       openScratchFile: runtime.openScratchFile,
@@ -263,6 +266,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
           clock,
           codec,
           settings: options.settings,
+          ignored: options.ignoredPitfalls,
           partitionedTopics: resources.partitionedTopics,
           loaded: (name) => directory.all.flatMap(({ topics }) => topics.loaded.get(name) ?? [])[0],
         })
@@ -480,6 +484,7 @@ function startBroker(base: Base, http: ClusterHttp, index: number, ports?: Liste
     http: http.handle,
     interceptor: faults.commands,
     observer: base.pitfalls,
+    onRefused: base.onRefused,
     openConsumers: base.openConsumers,
     losses: base.damage,
     ledgerObserver: base.log && ledgerObserverOf(base.log, brokerNodeId(index)),

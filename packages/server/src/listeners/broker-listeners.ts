@@ -63,6 +63,8 @@ export interface BrokerListenersOptions {
   /** The ports that the broker used before, if it restarts. */
   ports?: ListenerPorts | undefined;
   http: BrokerHttpHandler;
+  /** Called with the reason when the origin or the host name of a request is refused. */
+  onRefused: (reason: string) => void;
 }
 
 type Name = "binary" | "binaryTls" | "web" | "webTls" | `bound-${number}`;
@@ -174,6 +176,7 @@ export class BrokerListeners {
       access: new WebAccess(options),
       onRequest: this.#answer,
       onJsonWebSocket: this.#openJson,
+      onRefused: (_remoteAddress: string, reason: string) => this.#options.onRefused(reason),
     };
     yield ["web", listenWeb({ ...web, port: port("web", options.httpPort) })];
     for (const [index, { listener, field, host, port }] of options.listeners.bound.entries()) {

@@ -7,7 +7,7 @@ import type { ClientObserver, OpenedConsumer, SchemaOffer } from "../broker/topi
 import { isLastChunk } from "../broker/topic/publishing/deduplication-ids.ts";
 import type { AttachedProducer, Publication } from "../broker/topic/publishing/producer.ts";
 import type { Position } from "../managed-ledger/position.ts";
-import { identityOf, type Pitfall } from "./pitfall.ts";
+import { identityOf, type Pitfall, type PitfallCode } from "./pitfall.ts";
 import { deadLettersNotKept } from "./rules/dead-letters-not-kept.ts";
 import { deduplicationOff } from "./rules/deduplication-off.ts";
 import { delayIgnored } from "./rules/delay-ignored.ts";
@@ -45,6 +45,8 @@ export const PITFALLS_MAX = 1000;
 /** What the watch needs from its cluster. */
 export interface PitfallWatchOptions extends SamplerContext, Pick<RuleContext, "loaded"> {
   readonly partitionedTopics: Pick<PartitionedTopics, "watch">;
+  /** The findings to leave out. */
+  readonly ignored: readonly PitfallCode[];
 }
 
 /**
@@ -57,6 +59,7 @@ export class PitfallWatch implements ClientObserver, Disposable {
   readonly #sampler: MessageSampler;
   readonly #context: RuleContext;
   readonly #rules: Rule[];
+  readonly #ignored: readonly PitfallCode[];
   readonly #resizes: Disposable;
   readonly #found = new Map<string, Pitfall>();
   readonly #topics = new BoundedMap<SeenTopic>(REMEMBERED_MAX, forget);
@@ -68,6 +71,7 @@ export class PitfallWatch implements ClientObserver, Disposable {
     const { clock, loaded, partitionedTopics } = options;
     const sampler = new MessageSampler(options);
     this.#sampler = sampler;
+    this.#ignored = options.ignored;
     this.#context = {
       clock,
       sampler,
@@ -92,7 +96,7 @@ export class PitfallWatch implements ClientObserver, Disposable {
     await this.#sampler.idle();
     const all = new Map(this.#found);
     for (const rule of this.#rules) for (const pitfall of rule.pending?.(abandoned) ?? []) add(all, pitfall);
-    return [...all.values()].map((pitfall) => ({ ...pitfall }));
+    return [...all.values()].filter(({ code }) => !this.#ignored.includes(code)).map((pitfall) => ({ ...pitfall }));
   }
 
   /** Keeps rules from adding up what several tests on one cluster have each done once. */

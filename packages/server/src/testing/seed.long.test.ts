@@ -36,6 +36,14 @@ const YAML = `
 `;
 
 describe("a seed", () => {
+  it("trims the name of a topic as the client does, and rejects a blank one", async () => {
+    await using t = await start();
+    await t.cluster.seed(["trips ", "\ttrips"].map((topic) => ({ topic, messages: [{ value: "van" }] })));
+    expect(await t.admin.topics.list("public/default")).toEqual(["persistent://public/default/trips"]);
+    expect(await texts(t, "trips")).toEqual(["van", "van"]);
+    await expect(t.cluster.seed([{ topic: " " }])).rejects.toThrow("name");
+  });
+
   it("creates tenants, namespaces, topics and messages from a YAML file", async () => {
     await using t = await start();
     await t.cluster.seed(await file("seed.yaml", YAML));

@@ -1,11 +1,14 @@
 import type { ServingCommand } from "../command.ts";
 import { commandLog } from "../command-log.ts";
 import { devArguments, devParser } from "../dev/dev-arguments.ts";
-import { ignoreInGit, resetData } from "../dev/dev-folder.ts";
-import { devForeground } from "../dev/dev-foreground.ts";
+import { ignoreInGit, isCuredByReset, resetData } from "../dev/dev-folder.ts";
+import { devForeground, RESET_ADVICE } from "../dev/dev-foreground.ts";
 import { ProcessFamily } from "../dev/process-family.ts";
 import { DEV_RETENTION } from "../dev/retention.ts";
 import { END_FAMILY_FLAG } from "../dev/sentries.ts";
+
+/** A laptop often has only a few percent of its disk free, and still many gigabytes. */
+const DEV_DISK_USAGE = { diskUsageThreshold: 0.999, diskUsageLwmThreshold: 0.998 } as const;
 
 /** Runs a cluster as `serve` does, with defaults for development, and the user's command beside it. */
 export const dev: ServingCommand = {
@@ -16,19 +19,27 @@ export const dev: ServingCommand = {
       await new ProcessFamily(given[1], clock).end();
       return 0;
     }
-    const { args, command, resets, isDefaultFolder, json } = devArguments(given, process.env);
+    const { args, command, resets, isDefaultFolder, json, wantsAllPitfalls } = devArguments(given, process.env);
     const log = commandLog(args);
+    const call = { given, isDefaultFolder };
     let addsRetention = true;
     return serve({
       args,
       env: process.env,
       moreOptions({ settings = {} }) {
         addsRetention = Object.keys(DEV_RETENTION).some((name) => !(name in settings));
-        return { settings: { ...DEV_RETENTION, ...settings } };
+        return {
+          settings: { ...DEV_RETENTION, ...DEV_DISK_USAGE, ...settings },
+          // From outside its process, a worker that fails or stands at a breakpoint looks as if it forgot to acknowledge.
+          ignoredPitfalls: wantsAllPitfalls ? [] : ["never-acknowledged"],
+        };
       },
       async beforeStart(options) {
-        if (resets) await resetData(options, isDefaultFolder, runtime);
+        if (resets) await resetData(options, call, runtime);
         await ignoreInGit(options);
+      },
+      async afterFailure(error, options) {
+        if (await isCuredByReset(error, options, call)) log.fatal(RESET_ADVICE);
       },
       foreground: (clusters) => devForeground(clusters, { command, json, addsRetention, clock, log }),
     });

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { runCliUntil } from "../cli-fixture.ts";
@@ -32,8 +32,8 @@ function run(...flags: string[]): Promise<[code: number, output: string]> {
 /** Creates a data directory. Returns a file in it that shows whether it was wiped. */
 async function used(...flags: string[]): Promise<string> {
   expect(await run(...flags)).toEqual([0, expect.stringContaining("is ready")]);
-  writeFileSync(join(data, "witness"), "");
-  return join(data, "witness");
+  writeFileSync(join(data, "bookies/0/witness"), "");
+  return join(data, "bookies/0/witness");
 }
 
 describe("standalone --wipe-data", { timeout: 60_000 }, () => {
@@ -68,11 +68,27 @@ describe("standalone --wipe-data", { timeout: 60_000 }, () => {
     symlinkSync(target, data, "junction");
     await used();
     writeFileSync(join(other, "kept"), "");
-    symlinkSync(other, join(data, "link"), "junction");
+    symlinkSync(other, join(data, "bookies/0/link"), "junction");
     writeFileSync(join(data, "FORMAT"), "damaged");
     expect(await run("--wipe-data")).toEqual([0, expect.stringContaining("is ready")]);
     expect(lstatSync(data).isSymbolicLink()).toBe(true);
-    expect([existsSync(join(target, "witness")), readdirSync(other)]).toEqual([false, ["kept"]]);
+    expect([existsSync(join(target, "bookies/0/witness")), readdirSync(other)]).toEqual([false, ["kept"]]);
+  });
+
+  it("deletes all that the server has created, and keeps files with similar names", async () => {
+    await used("--num-bookies", "4");
+    const leftovers = ["INCOMPLETE-RESTORE", "MEMBERS.new", "damaged/bookie-3/1.log.9f", "metadata/witness"];
+    const own = ["app.sqlite", "week.end", "FORMAT.md", "metadata.json", "bookies/notes.txt", "damaged/parcel.jpg"];
+    rmSync(join(data, "reserve"), { force: true });
+    own.push("reserve/seats.csv", "uploads/metadata/CURRENT");
+    for (const name of [...leftovers, ...own]) {
+      mkdirSync(dirname(join(data, name)), { recursive: true });
+      writeFileSync(join(data, name), "mine");
+    }
+    symlinkSync(folder, join(data, "link"), "junction");
+    expect(await run("--wipe-data", "--set", "diskReserveMb=0")).toEqual([0, expect.stringContaining("is ready")]);
+    const gone = [...leftovers, "bookies/3", "bookies/3.end", "bookie-3.end", "bookies/0/witness"];
+    expect([...gone, ...own, "link"].filter((name) => existsSync(join(data, name)))).toEqual([...own, "link"]);
   });
 });
 

@@ -9,13 +9,10 @@ import { wipeData } from "../wipe-data.ts";
 export const standalone: ServingCommand = {
   parser: () => standaloneParser([]),
   async run(given, runtime, serve) {
-    const { args, fileSettings, dataDir, wipesData, addressFile, hints, notes } = await standaloneStart(
-      given,
-      process.env,
-    );
+    const { args, fileSettings, wipesData, addressFile, hints, notes } = await standaloneStart(given, process.env);
     const log = commandLog(args);
     const beforeStart = async (options: ParsedStart): Promise<void> => {
-      if (wipesData) await wipeData(dataDir, options, runtime, { wipe: "--wipe-data", folder: "--bookkeeper-dir" });
+      if (wipesData) await wipeData(options, runtime, { wipe: "--wipe-data", folder: "--bookkeeper-dir" });
     };
     return serve({ args, env: {}, fileSettings, bookiesFlag: "--num-bookies", beforeStart }, async (cluster) => {
       if (addressFile !== undefined) writeAddressFile(addressFile, cluster, log);

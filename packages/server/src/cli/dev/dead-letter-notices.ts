@@ -43,10 +43,11 @@ export function deadLetterNotices({ sampler, letterTopics, adminUrl, print }: De
               const id = metadata.numMessagesInBatch === undefined ? place : `${place}:${index}`;
               // The id of a chunked message names its first chunk too.
               const hasId = (metadata.numChunksFromMsg ?? 1) <= 1;
-              print(seen.topic.name, [
-                headline(name, properties, isOurs),
+              print(
+                seen.topic.name,
+                [headline(name, properties, isOurs)],
                 linkTo(adminUrl, name, hasId ? id : undefined),
-              ]);
+              );
             }
           });
         },

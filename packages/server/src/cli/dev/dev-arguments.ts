@@ -13,7 +13,7 @@ The command starts when the cluster is ready, with PULSEWIRE_URL, PULSEWIRE_ADMI
 const DEFAULTS: Readonly<Record<string, string>> = {
   "--data-dir": DEV_FOLDER,
   "--log-level": "PULSEWIRE_LOG_LEVEL, or warn",
-  "--pitfalls": "on",
+  "--pitfalls": "all but never-acknowledged",
   "--console-control": "off",
 };
 
@@ -25,6 +25,8 @@ export interface DevArguments {
   readonly resets: boolean;
   readonly isDefaultFolder: boolean;
   readonly json: boolean;
+  /** Whether the user has passed `--pitfalls`. */
+  readonly wantsAllPitfalls: boolean;
 }
 
 export function devParser(): Command {
@@ -65,17 +67,30 @@ export function devArguments(given: readonly string[], env: NodeJS.ProcessEnv): 
       "--",
       ...given.slice(end - parser.args.length),
     ];
-    throw new UsageError(printable(`Put -- before the command: ${line.join(" ")}`));
+    const advice = "Yarn 1 and npm exec remove the --. With them, put this line into a script of package.json";
+    throw new UsageError(`${printable(`Put -- before the command: ${line.join(" ")}`)}\n${advice}.`);
   }
   if (command[0] === "" || command[0]?.startsWith("-")) {
     throw new UsageError(printable(`${JSON.stringify(command[0])} is not a command. Put the options of dev before --`));
   }
-  const { reset, dataDir, json } = parser.opts<{ reset?: true; dataDir?: string[]; json?: true }>();
+  const { reset, dataDir, json, pitfalls } = parser.opts<{
+    reset?: true;
+    pitfalls?: true;
+    dataDir?: string[];
+    json?: true;
+  }>();
   const args = [
     "--pitfalls",
     ...(dataDir === undefined ? ["--data-dir", DEV_FOLDER] : []),
     ...(env.PULSEWIRE_LOG_LEVEL ? [] : ["--log-level", "warn"]),
     ...own.filter((argument) => argument !== "--reset"),
   ];
-  return { args, command, resets: reset === true, isDefaultFolder: dataDir === undefined, json: json === true };
+  return {
+    args,
+    command,
+    resets: reset === true,
+    isDefaultFolder: dataDir === undefined,
+    json: json === true,
+    wantsAllPitfalls: pitfalls === true,
+  };
 }

@@ -1,5 +1,7 @@
 import { type Clock, deferred } from "@pulsewire/runtime";
 import { printable } from "@pulsewire/tools/printable";
+import { isAboutContent } from "../../cluster/data-folder/refusal.ts";
+import { bookieHealth } from "../../cluster/nodes/bookie-health.ts";
 import { EVERY_ADDRESS } from "../../cluster/options/resolved-options.ts";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import { addressesOf } from "../cluster-addresses.ts";
@@ -9,6 +11,8 @@ import { Application } from "./application.ts";
 import { Notices } from "./notices.ts";
 import { retentionText } from "./retention.ts";
 import { watchStopRequests } from "./stop-requests.ts";
+
+export const RESET_ADVICE = "To delete all data and begin again, start pulsewire dev with --reset.";
 
 export interface DevForegroundOptions {
   /** The program and its arguments. Empty to run only the clusters. */
@@ -41,6 +45,7 @@ export function devForeground(clusters: readonly RunningCluster[], options: DevF
   const addresses = Object.fromEntries(clusters.map((one) => [one.options.clusterName, addressesOf(one)]));
   if (json) console.log(JSON.stringify(clusters.length === 1 ? addressesOf(first) : addresses));
   else console.log([...clusters.flatMap(greeting), retentionText(first.options.settings)].join("\n"));
+  if (clusters.some(isDamaged)) log.pitfall(`Some stored files are missing or damaged. ${RESET_ADVICE}`);
   const variables = {
     PULSEWIRE_URL: first.serviceUrl,
     PULSEWIRE_ADMIN_URL: first.adminUrl,
@@ -54,6 +59,13 @@ export function devForeground(clusters: readonly RunningCluster[], options: DevF
       requests[Symbol.dispose]();
     },
   };
+}
+
+function isDamaged({ bookies, unstartedBookies }: RunningCluster): boolean {
+  return (
+    unstartedBookies.some(({ error }) => isAboutContent(error)) ||
+    bookieHealth(bookies, []).some(({ damagedFiles, limboLedgers }) => damagedFiles.length + limboLedgers.length > 0)
+  );
 }
 
 function greeting({ options, serviceUrl, adminUrl, controlUrl }: RunningCluster): string[] {

@@ -45,8 +45,8 @@ export class Notices {
     this.#limiter.flush();
   }
 
-  readonly #print: PrintNotice = (series, lines) => {
-    const text = lines.map(printable).join("\n  ");
+  readonly #print: PrintNotice = (series, lines, link) => {
+    const text = [...lines.map(printable), ...(link === undefined ? [] : [link])].join("\n  ");
     this.#limiter.write({ level: "warn", series, burst: BURST, variant: lines[0] ?? "", text });
   };
 }

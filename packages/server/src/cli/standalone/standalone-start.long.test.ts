@@ -68,7 +68,6 @@ it("prefers flags to the file", async () => {
     advertisedAddress: "pulsar",
     bookies: 4,
     port: 0,
-    dataDir: join(folder, "pulsewire"),
   });
 });
 

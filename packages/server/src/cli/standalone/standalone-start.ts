@@ -74,7 +74,6 @@ export interface StandaloneStart {
   args: string[];
   /** The settings of the configuration file. It can be a pipe, which can be read only once. */
   fileSettings: GivenSetting[];
-  dataDir: string;
   wipesData: boolean;
   /** Where to write the URL of the running server. */
   addressFile: string | undefined;
@@ -100,7 +99,9 @@ export function standaloneParser(passedOn: string[]): Command {
       "bookies (default: as many as the data has, the ensemble size of the file, or 1)",
       bookies,
     )
-    .addOption(new Option("--wipe-data", "empty the subfolder pulsewire before the start").conflicts("dataDir"))
+    .addOption(
+      new Option("--wipe-data", "delete the server's files in the subfolder pulsewire first").conflicts("dataDir"),
+    )
     .option("--no-functions-worker", "also -nfw; this server never runs functions")
     .option("--in-container", "listen on bindAddress or all addresses, and accept all host names")
     .option("--address-file <file>", "keep the local URL of the admin REST API in this file while the server runs")
@@ -163,7 +164,6 @@ export async function standaloneStart(given: readonly string[], env: NodeJS.Proc
       ...passedOn,
     ],
     fileSettings: fileSettings.filter((setting) => !isDefaultAddress(setting)).map(withAbsolutePath),
-    dataDir,
     wipesData: flags.wipeData === true,
     addressFile: flags.addressFile && resolve(flags.addressFile),
     hints: staysPrivate ? ["Only this machine can connect. To listen on all addresses, add --host 0.0.0.0."] : [],

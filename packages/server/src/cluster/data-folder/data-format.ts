@@ -45,6 +45,11 @@ export function currentFormat(cluster: string): StoredFormat {
   return { format: FORMAT, version: FORMAT_VERSION, cluster, server: VERSION };
 }
 
+/** Replaces `FORMAT` with that of a new data directory. The directory must be locked. */
+export function writeFreshFormat(disk: Disk, cluster: string): Promise<void> {
+  return writeCookie(disk, FORMAT_FILE, currentFormat(cluster));
+}
+
 /** What `FORMAT` says about journals outside the data directory. */
 export interface JournalRecord {
   /** The absolute path of their folder. Missing if the journals are in the data directory. */

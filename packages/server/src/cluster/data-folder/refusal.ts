@@ -14,6 +14,11 @@ export async function refusalOf(error: unknown, path: string): Promise<unknown> 
   return new StorageError(error.code, withCheck(error, check), { cause: error.cause });
 }
 
+/** Returns whether an error is about what a folder contains, and not about a lock, a permission or free space. */
+export function isAboutContent(error: unknown): boolean {
+  return error instanceof StorageError && ["Corrupt", "Unreadable", "Foreign"].includes(error.code) && !isDenied(error);
+}
+
 /** Puts the check after the advice for a missing permission, but before advice that gives up data. */
 function withCheck(error: StorageError, check: string): string {
   const { detail } = error;

@@ -41,6 +41,8 @@ export interface BrokerNodeOptions {
   http: HttpHandler;
   interceptor: CommandInterceptor;
   observer: ClientObserver | undefined;
+  /** Called with the reason when a listener refuses the origin or the host name of a request. */
+  onRefused: (reason: string) => void;
   openConsumers: OpenConsumers;
   losses: LossPolicy;
   ledgerObserver: LedgerObserver | undefined;
@@ -88,6 +90,7 @@ export async function startBrokerNode(node: BrokerNodeOptions): Promise<BrokerNo
     options,
     first: index === 0,
     http,
+    onRefused: node.onRefused,
     ports,
   });
   const { clock, messenger } = runtime;

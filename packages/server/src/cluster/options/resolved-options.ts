@@ -17,7 +17,7 @@ import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import { checkTarget } from "../../offload/check-target.ts";
 import type { ObjectStore } from "../../offload/object-store.ts";
 import type { OffloadTarget } from "../../offload/offload-target.ts";
-import type { Pitfall } from "../../pitfalls/pitfall.ts";
+import type { Pitfall, PitfallCode } from "../../pitfalls/pitfall.ts";
 import type { BookieFolder } from "../data-folder/bookie-folder.ts";
 import { contentOf } from "../snapshot/cluster-snapshot.ts";
 import type { SnapshotContent } from "../snapshot/snapshot-content.ts";
@@ -64,6 +64,8 @@ export interface InternalClusterOptions extends ClusterOptions {
   loadLabs?: () => Promise<readonly ControlledLab[]>;
   /** Returns the function that answers requests below `/control/`. Default: nothing does. */
   controlRequests?: () => HttpHandler | undefined;
+  /** The pitfalls that the cluster never reports. Default: none. */
+  ignoredPitfalls?: readonly PitfallCode[];
   /** Called with the findings before a restore or the end of the cluster discards them. Needs `pitfalls`. */
   onLastPitfalls?: (pitfalls: readonly Pitfall[]) => void;
 }
@@ -113,6 +115,7 @@ export interface ResolvedOptions {
   loadLabs: (() => Promise<readonly ControlledLab[]>) | undefined;
   controlRequests: () => HttpHandler | undefined;
   pitfalls: boolean;
+  ignoredPitfalls: readonly PitfallCode[];
   onLastPitfalls: ((pitfalls: readonly Pitfall[]) => void) | undefined;
 }
 
@@ -161,6 +164,7 @@ const INTERNAL_OPTION_NAMES: readonly (keyof InternalClusterOptions)[] = [
   "consoleControl",
   "loadLabs",
   "controlRequests",
+  "ignoredPitfalls",
   "onLastPitfalls",
 ];
 
@@ -265,6 +269,7 @@ export function resolveOptions(options: InternalClusterOptions, storedBookies: n
     loadLabs: options.loadLabs,
     controlRequests: options.controlRequests ?? (() => undefined),
     pitfalls: flag("pitfalls", options.pitfalls),
+    ignoredPitfalls: options.ignoredPitfalls ?? [],
     onLastPitfalls: options.onLastPitfalls,
   };
 }

@@ -27,7 +27,9 @@ interface TargetParts {
 }
 
 /** Returns the topic with this name. Throws if the name is invalid, or if the topic cannot store messages. */
-export function seedTarget(admin: AdminContext, topic: string): SeedTarget {
+export function seedTarget(admin: AdminContext, given: string): SeedTarget {
+  // Clients trim the name too, and could not reach the topic otherwise.
+  const topic = given.trim();
   const name = parseAnyName(topic);
   if (!name.persistent) throw new TypeError(`${name} is not persistent, so it cannot store messages`);
   return isScalableName(topic) ? scalableTarget(admin, name) : regularTarget(admin, name);

@@ -53,7 +53,7 @@ test("a disk monitor reports a full disk once, and free space once", async () =>
   const { use, reports } = await setUp();
   for (const usedBytes of [960, 970, 100, 100]) await use(usedBytes);
   expect(reports).toEqual([
-    "StorageError: Failed: the disk is full (96 % used); the bookie is read-only until space is free",
+    "StorageError: Failed: the disk is full (96 % used, and diskUsageThreshold is 0.95); the bookie is read-only until space is free",
     "the disk has free space again (10 % used)",
   ]);
 });

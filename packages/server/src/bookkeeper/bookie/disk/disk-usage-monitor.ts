@@ -80,7 +80,7 @@ export class DiskUsageMonitor implements Disposable {
     const { diskUsageThreshold: high, diskUsageLwmThreshold: low } = settings;
     const isFull = share >= (wasAnyFull ? Math.min(low, high) : high);
     if (isFull !== this.#full) {
-      this.#change(isFull, `${Math.floor(share * 100)} %`);
+      this.#change(isFull, `${Math.floor(share * 1000) / 10} %`);
       for (const monitor of group) if (monitor.#full !== isFull) monitor.check();
     }
     if (isFull && !this.#stopped) onFull?.();
@@ -94,11 +94,12 @@ export class DiskUsageMonitor implements Disposable {
   }
 
   #change(isFull: boolean, percent: string): void {
-    const { onError, onRecovered } = this.#options;
+    const { onError, onRecovered, settings } = this.#options;
     this.#full = isFull;
     this.update();
     if (isFull) {
-      const detail = `the disk is full (${percent} used); the bookie is read-only until space is free`;
+      const limit = `diskUsageThreshold is ${settings.diskUsageThreshold}`;
+      const detail = `the disk is full (${percent} used, and ${limit}); the bookie is read-only until space is free`;
       onError(new StorageError("Failed", detail));
     } else onRecovered(`the disk has free space again (${percent} used)`);
   }
