@@ -37,6 +37,7 @@ module.exports = {
 
   "packages/tools/src": [
     "commands",
+    "apply",
     "schema",
     "admin completion dead-letters messages move topics",
     "target",

@@ -148,6 +148,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Commands", "commands"],
       ["Admin command", "admin-command"],
       ["Schema command", "schema-command"],
+      ["Apply command", "apply-command"],
       ["Move command", "move"],
       ["Public gateway", "public-gateway"],
       ["Web console", "console"],

@@ -12,6 +12,7 @@ import type { Changes } from "./changes.ts";
 import type { CopiedItems } from "./copied-items.ts";
 import {
   appliedValue,
+  contains,
   hasOffload,
   locksOutBroker,
   namespaceOwner,
@@ -157,21 +158,6 @@ async function copyQuotas({ source, target }: Sides, changes: Changes, { scope, 
       target[owners].setBacklogQuota(name, quota, type),
     );
   }
-}
-
-/** Compares two values. Lists are sets, and other versions of Pulsar add fields or lack some that are turned off. */
-function contains(existing: unknown, wanted: unknown): boolean {
-  if (typeof wanted !== "object" || typeof existing !== "object" || !wanted || !existing) return existing === wanted;
-  if (Array.isArray(wanted)) {
-    return (
-      Array.isArray(existing) &&
-      wanted.every((item) => existing.includes(item)) &&
-      existing.every((item) => wanted.includes(item))
-    );
-  }
-  return Object.entries(wanted).every(([field, value]) =>
-    Object.hasOwn(existing, field) ? contains(Reflect.get(existing, field), value) : !value && value !== "",
-  );
 }
 
 /** Copies the limits of a namespace's resource group, and adds the namespace to it. */

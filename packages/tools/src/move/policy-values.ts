@@ -80,3 +80,18 @@ export async function locksOutBroker(admin: PulsarAdmin, { scope }: Owner, types
   if (scope !== "namespace" || !Array.isArray(types) || types.includes("Exclusive")) return false;
   return String((await admin.brokers.runtimeConfiguration()).transactionCoordinatorEnabled) === "true";
 }
+
+/** Compares two values. Lists are sets, and other versions of Pulsar add fields or lack some that are turned off. */
+export function contains(existing: unknown, wanted: unknown): boolean {
+  if (typeof wanted !== "object" || typeof existing !== "object" || !wanted || !existing) return existing === wanted;
+  if (Array.isArray(wanted)) {
+    return (
+      Array.isArray(existing) &&
+      wanted.every((item) => existing.includes(item)) &&
+      existing.every((item) => wanted.includes(item))
+    );
+  }
+  return Object.entries(wanted).every(([field, value]) =>
+    Object.hasOwn(existing, field) ? contains(Reflect.get(existing, field), value) : !value && value !== "",
+  );
+}

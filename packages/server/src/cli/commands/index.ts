@@ -43,6 +43,9 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
   schema: often("show, check and upload schemas, and generate types", async () => {
     return (await import("@pulsewire/tools/commands/schema")).schemaCommand(() => import("../schema-rules.ts"));
   }),
+  apply: often("create the topics and subscriptions that modules define", async () => {
+    return (await import("@pulsewire/tools/commands/apply")).applyCommand(() => import("../schema-rules.ts"));
+  }),
   admin: often("run the commands of pulsar-admin", async () => (await import("@pulsewire/tools/commands/admin")).admin),
   context: often("store the URLs and credentials of clusters", async () => {
     return (await import("@pulsewire/tools/commands/context")).context;

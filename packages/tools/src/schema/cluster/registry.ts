@@ -57,7 +57,11 @@ const INCOMPATIBLE = /IncompatibleSchemaException|Incompatible schema|schema com
 
 /** Rejects with a `UsageError`. */
 export async function connectRegistry(options: TargetOptions, runtime: ServerRuntime): Promise<Registry> {
-  const target = await resolveTarget(options, process.env);
+  return registryOf(await resolveTarget(options, process.env), runtime);
+}
+
+/** Throws a `UsageError`. */
+export function registryOf(target: Target, runtime: ServerRuntime): Registry {
   return new Registry(new Resource(textClient(target, runtime, REQUEST_SECONDS), "/admin/v2"), target);
 }
 

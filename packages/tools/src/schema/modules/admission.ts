@@ -1,8 +1,9 @@
-import type { SchemaInfo } from "@pulsewire/client";
+import type { SchemaInfo, SchemaTypeName } from "@pulsewire/client";
 import type { Definition } from "@pulsewire/workbench/schemas/definition";
+import { topicOf } from "../../admin/row.ts";
 import { blockage, knownVersion, requireFittingDefaults } from "../cluster/change.ts";
 import { type Change, conflictLines, reportOf } from "../cluster/report.ts";
-import type { Offer, Offers } from "./module-host.ts";
+import type { Offer, Offers, Question } from "./module-host.ts";
 
 /** A topic with its versions. */
 export type Subject = Omit<Change, "definition">;
@@ -16,15 +17,24 @@ export interface Admission {
   readonly definition?: Definition;
   /** Whether it is a KEY_VALUE schema with spaces. The REST API removes them, and Pulsar compares the bytes. */
   readonly hasSpaces?: boolean;
+  /** The version that `definition` already is. */
+  readonly version?: number;
 }
 
 const accepted = (...lines: string[]): Admission => ({ isAccepted: true, lines });
 const rejected = (...lines: string[]): Admission => ({ isAccepted: false, lines });
 
+/** Why a schema with `hasSpaces` cannot be uploaded. */
+export const SPACES_REMOVED: string =
+  "the admin API removes the spaces from a KEY_VALUE schema. Pass the definitions of its key and value as objects";
+
 const NO_UPDATES = "The schema is not registered, and automatic updates are off. Run `pulsewire schema upload` first.";
 
 /** Returns what happens to a producer, which makes a second offer if the broker rejects its first. */
-export async function admitProducer(subject: Subject, { producer, fallback }: Offers): Promise<Admission> {
+export async function admitProducer(
+  subject: Subject,
+  { producer, fallback }: Pick<Offers, "producer" | "fallback">,
+): Promise<Admission> {
   const first = await admitWriter(subject, producer);
   if (first.isAccepted || producer.error !== undefined || fallback === undefined) return first;
   const second = await admitWriter(subject, fallback);
@@ -48,7 +58,7 @@ async function admitWriter(subject: Subject, { info, error }: Offer): Promise<Ad
   if (blocked !== undefined) throw blocked;
   const hasSpaces = Buffer.compare(subject.rules.bytesOf(definition), (info as SchemaInfo).schema) !== 0;
   const known = await (hasSpaces ? versionWithSpaces : knownVersion)(change);
-  if (known !== undefined) return { ...accepted(`They use version ${known}.`), definition, hasSpaces };
+  if (known !== undefined) return { ...accepted(`They use version ${known}.`), definition, hasSpaces, version: known };
   const tested = await registry.test(topic, definition);
   // Without its spaces, a new schema can pass the test as the latest version.
   const isFrozen = hasSpaces && versions.length > 0 && tested.strategy === "ALWAYS_INCOMPATIBLE";
@@ -83,6 +93,22 @@ export async function admitConsumer(
   return strategy === "ALWAYS_COMPATIBLE"
     ? accepted("")
     : rejected("The topic is in use without a schema. Start a producer or run `pulsewire schema upload` first.");
+}
+
+/** Returns the versions of a topic as its clients get them. */
+export function registered({
+  rules,
+  topic,
+  versions,
+}: Pick<Subject, "rules" | "topic"> & { readonly versions: readonly Definition[] }): Omit<Question, "index"> {
+  const name = topicOf(topic).localName;
+  const [latest, ...earlier] = versions.toReversed().map((version) => ({
+    name,
+    type: version.type as SchemaTypeName,
+    schema: rules.bytesOf(version),
+    properties: version.properties,
+  }));
+  return { latest, earlier };
 }
 
 /** Returns `undefined` for a schema that clients do not register. */

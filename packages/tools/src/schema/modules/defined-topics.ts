@@ -1,4 +1,3 @@
-import type { SchemaTypeName } from "@pulsewire/client";
 import type { Clock } from "@pulsewire/runtime";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { topicOf } from "../../admin/row.ts";
@@ -6,7 +5,7 @@ import { requireVersions } from "../cluster/change.ts";
 import type { Registry } from "../cluster/registry.ts";
 import type { SchemaOptions } from "../schema-options.ts";
 import type { SchemaRules } from "../schema-rules.ts";
-import type { Subject } from "./admission.ts";
+import { registered, type Subject } from "./admission.ts";
 import type { ModuleArguments } from "./module-arguments.ts";
 import type { Offers } from "./module-host.ts";
 import { TopicModule } from "./topic-module.ts";
@@ -35,13 +34,7 @@ export async function definedTopics(
       all.add(topic);
       if (selected.length > 0 && !selected.includes(topic)) continue;
       const versions = await registry.versions(topic);
-      const [latest, ...earlier] = versions.toReversed().map((version) => ({
-        name: topicOf(name).localName,
-        type: version.type as SchemaTypeName,
-        schema: rules.bytesOf(version),
-        properties: version.properties,
-      }));
-      const offers = await running.offers({ index, latest, earlier });
+      const offers = await running.offers({ index, ...registered({ rules, topic, versions }) });
       if (offers.producer.info !== undefined) requireVersions(topic, versions, options);
       defined.push({ registry, rules, topic, path, versions, exportName, offers });
     }

@@ -5,7 +5,7 @@ import { printable } from "../../printable.ts";
 import { formatJson } from "../../terminal/json.ts";
 import { registerChange } from "../cluster/change.ts";
 import type { SchemaOptions } from "../schema-options.ts";
-import { type Admission, admitConsumer, admitProducer, changeOf } from "./admission.ts";
+import { type Admission, admitConsumer, admitProducer, changeOf, SPACES_REMOVED } from "./admission.ts";
 import { type BlindSpot, blindSpotLine, blindSpots } from "./blind-spots.ts";
 import type { DefinedTopic } from "./defined-topics.ts";
 
@@ -44,10 +44,7 @@ export async function uploadDefinitions(defined: readonly DefinedTopic[], option
     if (error === undefined && changeOf(own, info) === undefined) continue;
     const admission = await about(labelOf(own), () => admitProducer(own, own.offers));
     const { definition, hasSpaces } = admission;
-    if (hasSpaces) {
-      const remedy = "Pass the definitions of its key and value as objects";
-      throw new UsageError(`${labelOf(own)}: the admin API removes the spaces from a KEY_VALUE schema. ${remedy}`);
-    }
+    if (hasSpaces) throw new UsageError(`${labelOf(own)}: ${SPACES_REMOVED}`);
     if (definition !== undefined) changes.push({ ...own, path: labelOf(own), definition });
     else report.push(`${labelOf(own)} is incompatible with ${own.topic}.`, ...admissionLines("Producers", admission));
   }

@@ -2,6 +2,7 @@ import type { SchemaInfo, TopicDefinition } from "@pulsewire/client";
 import type { negotiatorOf } from "@pulsewire/client/codecs";
 import type { Shape } from "@pulsewire/schemas";
 import type { definitionsIn } from "@pulsewire/workbench/definitions/exported";
+import type { Copied, copyDefinitions } from "./definition-copies.ts";
 
 /** A topic definition that a module exports. */
 export interface ExportedTopic {
@@ -39,11 +40,15 @@ export interface Question {
 export type Loaded = { readonly topics: readonly ExportedTopic[] } | { readonly error: string; readonly code?: string };
 
 /**
- * Loads a module in a child process, sends `Loaded`, and answers each `Question`. The process gets only the text of this
+ * Loads a module in a child process, sends `Loaded`, and answers each `Question`, and the message `copy`. The process gets only the text of this
  * function, so it cannot use imports or other values of this file.
  */
-export async function hostModule(load: () => Promise<unknown>, find: typeof definitionsIn): Promise<void> {
-  const send = (answer: Loaded | Offers): void => void process.send?.({ pulsewire: answer });
+export async function hostModule(
+  load: () => Promise<unknown>,
+  find: typeof definitionsIn,
+  copy: typeof copyDefinitions,
+): Promise<void> {
+  const send = (answer: Loaded | Offers | Copied): void => void process.send?.({ pulsewire: answer });
   const isData = (value: unknown): value is object =>
     typeof value === "object" && value !== null && !ArrayBuffer.isView(value);
 
@@ -92,12 +97,13 @@ export async function hostModule(load: () => Promise<unknown>, find: typeof defi
   // Let Node end the process if the module awaits something that cannot happen.
   process.channel?.unref();
   try {
-    const found = find(await load()).topics;
+    const exported = find(await load());
+    const found = exported.topics;
     const definitions = [...found.keys()];
     // What the module has started, such as a connection to a database, may fail without affecting its definitions.
     process.on("uncaughtException", (error) => console.error(error));
-    process.on("message", (question: Question) =>
-      send(offersOf(definitions[question.index] as TopicDefinition, question)),
+    process.on("message", (question: Question | "copy") =>
+      send(question === "copy" ? copy(exported) : offersOf(definitions[question.index] as TopicDefinition, question)),
     );
     process.channel?.ref();
     send({ topics: [...found].map(([{ name }, exportName]) => ({ name, exportName })) });

@@ -5,6 +5,7 @@ import { pathToFileURL } from "node:url";
 import type { Clock, Timer } from "@pulsewire/runtime";
 import { definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import { UsageError } from "@pulsewire/workbench/usage-error";
+import { type Copied, copyDefinitions, type DefinitionCopies, withMethods } from "./definition-copies.ts";
 import { type ExportedTopic, hostModule, type Loaded, type Offers, type Question } from "./module-host.ts";
 
 const ANSWER_SECONDS = 15;
@@ -25,6 +26,7 @@ export class TopicModule implements AsyncDisposable {
   readonly #child: ChildProcess;
   /** Resolves with the reason why the process has ended. */
   readonly #ended: Promise<string>;
+  #asked: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, clock: Clock) {
     this.#path = path;
@@ -48,8 +50,14 @@ export class TopicModule implements AsyncDisposable {
   }
 
   offers(question: Question): Promise<Offers> {
-    this.#child.send(question);
-    return this.#answer();
+    return this.#ask(question);
+  }
+
+  /** Returns copies of all definitions. Its topics have the same order as those of `topics`, which you call first. */
+  async copies(): Promise<DefinitionCopies> {
+    const copied = await this.#ask<Copied>("copy");
+    if ("error" in copied) throw this.#failure(copied.error);
+    return withMethods(copied);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -57,6 +65,16 @@ export class TopicModule implements AsyncDisposable {
     // A process that the module has started can keep the pipe open.
     this.#child.stderr?.destroy();
     await this.#ended;
+  }
+
+  /** Waits for the earlier answers, because an answer does not name its question. */
+  #ask<T>(question: Question | "copy"): Promise<T> {
+    const answer = this.#asked.then(() => {
+      this.#child.send(question);
+      return this.#answer<T>();
+    });
+    this.#asked = answer;
+    return answer;
   }
 
   async #answer<T>(): Promise<T> {
@@ -118,7 +136,7 @@ function startHost(file: string, { flags, isCommonJs }: Loader): ChildProcess {
     catch (error) { if (error?.code !== "ERR_REQUIRE_ESM") throw error; }`;
   // tsx adds calls of `__name` to the function when the command runs from its sources.
   const program = `const __name = (named) => named;
-    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn});`;
+    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn}, ${copyDefinitions});`;
   // Modules read `process.argv[1]` to learn whether they are the main program.
   const args = [...process.execArgv, ...flags, "--no-warnings", "--input-type=module", "-e", program, process.execPath];
   return spawn(process.execPath, args, { stdio: ["ignore", "ignore", "pipe", "ipc"], serialization: "advanced" });

@@ -1,0 +1,165 @@
+import type { PulsarAdmin } from "@pulsewire/client/admin";
+import { topicParts } from "@pulsewire/protocol/rest-paths";
+import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
+import { appliedValue, contains, topicOwner } from "../move/policy-values.ts";
+import { each } from "../move/requests.ts";
+import { counted } from "../terminal/units.ts";
+import { once, SchemaPlan } from "./schema-plan.ts";
+import type { Plan, PlannedCluster, Policy, Remark, Step, TopicStep } from "./steps.ts";
+import {
+  lacksPolicies,
+  missingPartOf,
+  ownPolicy,
+  stateOf,
+  storedBytesOf,
+  subscriptionsIn,
+  type TopicState,
+} from "./topic-state.ts";
+import type { Wanted } from "./wanted-modules.ts";
+
+const ENABLE_POLICIES = "Set topicLevelPoliciesEnabled and systemTopicEnabled to true in the brokers";
+
+/**
+ * Reads a cluster, and resolves with what it lacks. Writes and prints nothing. Rejects with a `UsageError` or a
+ * `PulsarError` if it cannot tell, for example without rights.
+ * @param onTopic Called for each topic that has been compared.
+ */
+export async function planOf(wanted: Wanted, cluster: PlannedCluster, onTopic?: () => void): Promise<Plan> {
+  const { admin } = cluster;
+  const states = new Map<string, Promise<TopicState | undefined>>();
+  const namespaces = new Map<string, ReturnType<typeof missingPartOf>>();
+  const state = (topic: string): Promise<TopicState | undefined> => once(states, topic, () => stateOf(admin, topic));
+  // A role with a grant on an existing topic may not look at its namespace.
+  const missingAround = async (topic: string): ReturnType<typeof missingPartOf> =>
+    (await state(topic))
+      ? undefined
+      : once(namespaces, namespaceOf(topic), () => missingPartOf(admin, namespaceOf(topic)));
+  const schemas = new SchemaPlan(cluster, wanted, async (topic) => (await missingAround(topic)) === undefined);
+
+  const plans = new Map<WantedTopic, Plan>();
+  await each(wanted.topics, async (topic) => {
+    const [found, missing] = [await state(topic.name), await missingAround(topic.name)];
+    const conflict = conflictOf(topic, found, missing === "tenant");
+    const plan = await (conflict ? { ...NOTHING, conflicts: [conflict] } : topicPlan(admin, topic, found, schemas));
+    const creation: Step[] =
+      missing && !conflict ? [{ action: "create-namespace", namespace: namespaceOf(topic.name) }] : [];
+    plans.set(topic, { ...plan, steps: [...creation, ...plan.steps] });
+    onTopic?.();
+  });
+
+  const all = wanted.topics.map((topic) => plans.get(topic) as Plan);
+  const steps = all.flatMap((plan) => plan.steps);
+  const creations = new Map(steps.flatMap((step) => ("namespace" in step ? [[step.namespace, step]] : [])));
+  return {
+    steps: [...creations.values(), ...steps.filter((step) => "topic" in step)],
+    conflicts: all.flatMap((plan) => plan.conflicts),
+    warnings: all.flatMap((plan) => plan.warnings),
+  };
+}
+
+const NOTHING: Plan = { steps: [], conflicts: [], warnings: [] };
+
+function namespaceOf(topic: string): string {
+  return topicParts(topic).slice(1, 3).join("/");
+}
+
+/** Returns what keeps a topic from existing as it is wanted. */
+function conflictOf(wanted: WantedTopic, state: TopicState | undefined, lacksTenant: boolean): Remark | undefined {
+  const { name: topic, origin, isOwned, partitions } = wanted;
+  const conflict = (cause: Remark["cause"], message: string): Remark => ({ topic, origin, cause, message });
+  if (lacksTenant) {
+    const [, tenant] = topicParts(topic);
+    const command = `pulsewire admin tenants create ${shellQuoted(tenant)}`;
+    return conflict(
+      "missing-tenant",
+      `The tenant ${tenant} does not exist. A super user creates it with \`${command}\`.`,
+    );
+  }
+  if (state === undefined) {
+    const remedy =
+      "Apply its owner's module first, or add the option `setup: {}` to its defineTopic if this module owns it";
+    return isOwned ? undefined : conflict("missing-topic", `The topic does not exist, and has no setup. ${remedy}.`);
+  }
+  if (partitions === undefined || partitions === state.partitions) return undefined;
+  const has = `The topic has ${state.partitions === 0 ? "no partitions" : counted(state.partitions, "partition")}`;
+  const accept = state.partitions === 0 ? "Remove setup.partitions" : `Set setup.partitions to ${state.partitions}`;
+  const grow = `pulsewire admin topics update-partitioned-topic ${shellQuoted(topic)} --partitions ${partitions}`;
+  const change =
+    state.partitions > 0 && state.partitions < partitions
+      ? `add partitions with \`${grow}\`. That breaks the order of keys, unless the producers are stopped and the backlog is empty`
+      : `use a topic with another name, because Pulsar cannot ${state.partitions === 0 ? "partition an existing topic" : "remove partitions"}`;
+  return conflict("partitions", `${has}, and its setup has ${partitions}. ${accept}, or ${change}.`);
+}
+
+/** Returns the plan of a topic that exists or can be created. */
+async function topicPlan(
+  admin: PulsarAdmin,
+  wanted: WantedTopic,
+  state: TopicState | undefined,
+  schemas: SchemaPlan,
+): Promise<Plan> {
+  const { name: topic } = wanted;
+  const parts = [...(state?.parts ?? [])];
+  const missing = parts.filter(([, stats]) => stats === undefined).length;
+  const creations: TopicStep[] = [];
+  if (state === undefined) creations.push({ topic, action: "create-topic", partitions: wanted.partitions ?? 0 });
+  else if (missing > 0 && (wanted.isOwned || wanted.subscriptions.length > 0)) {
+    creations.push({ topic, action: "create-missing-partitions", count: missing });
+  }
+  const storedBytes = state === undefined ? 0 : await storedBytesOf(admin, state);
+  const subscriptions = wanted.subscriptions.flatMap((subscription): TopicStep[] => {
+    // The whole topic lists a subscription that only one partition has.
+    const lacking = parts.flatMap(([part, stats]) =>
+      subscriptionsIn(stats).includes(subscription.name) ? [] : [part],
+    );
+    if (state !== undefined && lacking.length === 0) return [];
+    const some = lacking.length < parts.length && { partitions: lacking };
+    return [{ topic, action: "create-subscription", subscription, ...some, storedBytes }];
+  });
+  const policies = await policyPlan(admin, wanted, state, storedBytes);
+  const { step, conflict, warning } = await schemas.of(wanted);
+  return {
+    // A longer retention or TTL has to be in effect before a subscription starts at the first message.
+    steps: [...creations, ...policies.steps, ...(step ? [step] : []), ...subscriptions],
+    conflicts: [...policies.conflicts, ...(conflict ? [conflict] : [])],
+    warnings: [...policies.warnings, ...(warning ? [warning] : [])],
+  };
+}
+
+async function policyPlan(
+  admin: PulsarAdmin,
+  { name: topic, origin, policies, idlePolicies }: WantedTopic,
+  state: TopicState | undefined,
+  storedBytes: number,
+): Promise<Plan> {
+  const isIdle = state === undefined || [...state.parts.values()].some((stats) => subscriptionsIn(stats).length === 0);
+  const steps: TopicStep[] = [];
+  try {
+    for (const [name, value] of Object.entries({ ...(isIdle && idlePolicies), ...policies })) {
+      const policy = name as Policy;
+      const isDeclared = policy in policies;
+      // A missing topic has no policy, but the answer can show that the brokers have none at all.
+      const own = await ownPolicy(admin, topic, policy).catch((error: unknown) => {
+        if (state !== undefined || lacksPolicies(error)) throw error;
+      });
+      if (state !== undefined && contains(own, isDeclared ? value : { deleteWhileInactive: false })) continue;
+      const applied = state && (own ?? (await appliedValue(admin, topicOwner(topic), policy)) ?? null);
+      const inEffect = state && { inEffect: { value: applied, isInherited: own === undefined } };
+      steps.push({ topic, action: "set-policy", policy, value, isDeclared, ...inEffect, storedBytes });
+    }
+    return { ...NOTHING, steps };
+  } catch (error) {
+    if (!lacksPolicies(error)) throw error;
+  }
+  const remark = (message: string): Remark[] => [{ topic, origin, cause: "no-topic-policies", message }];
+  const lack = "The cluster has no policies for single topics";
+  return Object.keys(policies).length > 0
+    ? { ...NOTHING, conflicts: remark(`${lack}. ${ENABLE_POLICIES}, or move setup.policies to the namespace.`) }
+    : {
+        ...NOTHING,
+        warnings: remark(
+          `${lack}, so brokers can delete this topic while it has no subscription. Define a subscription for it.`,
+        ),
+      };
+}

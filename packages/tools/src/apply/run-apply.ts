@@ -1,0 +1,204 @@
+import { pause, type ServerRuntime } from "@pulsewire/runtime";
+import { UsageError } from "@pulsewire/workbench/usage-error";
+import { printable } from "../printable.ts";
+import type { SchemaRules } from "../schema/schema-rules.ts";
+import { explainFailure } from "../target/open-cluster.ts";
+import { adminUrlOf, resolveTarget, type Target } from "../target/target.ts";
+import type { TargetOptions } from "../target/target-options.ts";
+import { shownUrl } from "../target/urls.ts";
+import { colorsFor } from "../terminal/colors.ts";
+import { confirm } from "../terminal/confirm.ts";
+import { formatJson } from "../terminal/json.ts";
+import { Progress } from "../terminal/progress.ts";
+import { shownTopic } from "../terminal/shell-word.ts";
+import { counted, formatBytes } from "../terminal/units.ts";
+import { carryOut, type Failure, isLasting } from "./carry-out.ts";
+import { planOf } from "./plan.ts";
+import { planLines, stepText } from "./plan-text.ts";
+import { needsConfirmation, type Plan, type PlannedCluster, plannedCluster, type Step } from "./steps.ts";
+import { loadWanted, type Wanted } from "./wanted-modules.ts";
+
+export interface ApplyOptions extends TargetOptions {
+  readonly dryRun?: true;
+  readonly check?: true;
+  readonly yes?: true;
+  readonly json?: true;
+}
+
+/** How often the command carries out a plan. Simultaneous runs make each other's steps fail. */
+const PASSES_MAX = 4;
+const PAUSE_MS = 250;
+
+/** The end of a run. The plan is the first one, or what remains after a failure. */
+interface Outcome extends Plan {
+  readonly status: "up-to-date" | "differs" | "conflict" | "unconfirmed" | "applied" | "failed";
+  /** The last lines of the output. */
+  readonly summary: readonly string[];
+}
+
+/** Runs `pulsewire apply`. Returns its exit code, or `undefined` after it has reported why it has no plan. */
+export async function runApply(
+  modules: readonly string[],
+  options: ApplyOptions,
+  runtime: ServerRuntime,
+  rules: SchemaRules,
+): Promise<number | undefined> {
+  const target = await resolveTarget(options, process.env);
+  try {
+    const cluster = plannedCluster(target, runtime, rules);
+    await using wanted = await loadWanted(modules, runtime.clock);
+    const { status, summary, steps, conflicts, warnings } = await new Run(
+      wanted,
+      cluster,
+      target,
+      options,
+      runtime,
+    ).outcome();
+    const code = status === "up-to-date" || status === "applied" || (status === "differs" && !options.check) ? 0 : 1;
+    if (options.json) console.log(formatJson({ status, summary, steps, conflicts, warnings }));
+    else
+      (status === "unconfirmed" || status === "failed" ? console.error : console.log)(
+        summary.map(printable).join("\n"),
+      );
+    return code;
+  } catch (error) {
+    console.error(explained(target, error));
+    return undefined;
+  }
+}
+
+/** Returns the line for an expected error. Throws any other. */
+function explained(target: Target, error: unknown): string {
+  const explanation = explainFailure(target, error);
+  if (explanation === undefined) throw error;
+  return explanation;
+}
+
+class Run {
+  readonly #wanted: Wanted;
+  readonly #cluster: PlannedCluster;
+  readonly #target: Target;
+  readonly #options: ApplyOptions;
+  readonly #runtime: ServerRuntime;
+
+  constructor(wanted: Wanted, cluster: PlannedCluster, target: Target, options: ApplyOptions, runtime: ServerRuntime) {
+    this.#wanted = wanted;
+    this.#cluster = cluster;
+    this.#target = target;
+    this.#options = options;
+    this.#runtime = runtime;
+  }
+
+  async outcome(): Promise<Outcome> {
+    const { dryRun, check, json, yes } = this.#options;
+    const plan = await this.#plan();
+    const end = (status: Outcome["status"], line: string): Outcome => ({ ...plan, status, summary: [line] });
+    const url = shownUrl(adminUrlOf(this.#target).value);
+    const risky = plan.steps.filter(needsConfirmation);
+    this.#print(plan);
+    if (plan.conflicts.length > 0) {
+      return end("conflict", `${counted(plan.conflicts.length, "conflict")} with ${url}. Nothing was changed.`);
+    }
+    if (plan.steps.length === 0) {
+      return end("up-to-date", `${url} is up to date: ${counted(this.#wanted.topics.length, "topic")} checked.`);
+    }
+    const changes = counted(plan.steps.length, "change");
+    if (dryRun || check) {
+      const asking =
+        risky.length === 0 ? "" : ` It asks before ${risky.length === 1 ? "the one" : "those"} marked with !.`;
+      return end("differs", `The command would make ${changes} at ${url}.${asking} Nothing was changed.`);
+    }
+    try {
+      // The question needs its plan, also beside JSON.
+      if (risky.length > 0 && json && !yes) console.error(planLines(plan, colorsFor(process.stderr)).join("\n"));
+      if (risky.length > 0) await confirm(effectOf(risky, url), this.#options);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      return end("unconfirmed", error.message);
+    }
+    return (await this.#converge(plan)) ?? end("applied", `Made ${changes} at ${url}.`);
+  }
+
+  /** Carries out a plan until a new one is empty. Resolves with an outcome only after a failure. */
+  async #converge(first: Plan): Promise<Outcome | undefined> {
+    const { clock, random } = this.#runtime;
+    const confirmed = new Set(first.steps.filter(needsConfirmation).map(keyOf));
+    let plan = first;
+    const failed = (...lines: string[]): Outcome => {
+      const summary = [...lines, "The cluster may have a part of the changes. The next run completes them."];
+      return { ...plan, status: "failed", summary };
+    };
+    for (let pass = 1; ; pass++) {
+      const failures = await this.#carryOut(plan.steps);
+      const lines = failures.map((failure) => this.#failureLine(failure));
+      if (failures.some(isLasting)) return failed(...lines);
+      if (failures.length > 0 || pass > 1) await pause(clock, pass * PAUSE_MS * (1 + random.float()));
+      try {
+        plan = await this.#plan();
+      } catch (error) {
+        // Another run can be in the middle of a step.
+        if (pass === PASSES_MAX || isLasting({ error })) return failed(...lines, explained(this.#target, error));
+        plan = { ...plan, steps: [] };
+        continue;
+      }
+      if (plan.steps.length + plan.conflicts.length === 0) return undefined;
+      const isUnconfirmed =
+        !this.#options.yes && plan.steps.some((step) => needsConfirmation(step) && !confirmed.has(keyOf(step)));
+      if (plan.conflicts.length === 0 && !isUnconfirmed && pass < PASSES_MAX) continue;
+      this.#print(plan, "Still to do:");
+      return failed(
+        ...lines,
+        ...(isUnconfirmed
+          ? ["The cluster has changed meanwhile, and the steps marked with ! need a confirmation."]
+          : []),
+      );
+    }
+  }
+
+  async #plan(): Promise<Plan> {
+    let count = 0;
+    using _ = new Progress(
+      this.#runtime.clock,
+      () => `Checked ${count} of ${counted(this.#wanted.topics.length, "topic")}`,
+    );
+    return await planOf(this.#wanted, this.#cluster, () => count++);
+  }
+
+  async #carryOut(steps: readonly Step[]): Promise<Failure[]> {
+    let count = 0;
+    using _ = new Progress(this.#runtime.clock, () => `Made ${count} of ${counted(steps.length, "change")}`);
+    return await carryOut(steps, this.#cluster, this.#runtime.clock, () => count++);
+  }
+
+  #print(plan: Plan, ...head: string[]): void {
+    const lines = planLines(plan, colorsFor(process.stdout));
+    if (!this.#options.json && lines.length > 0) console.log([...head, ...lines].join("\n"));
+  }
+
+  #failureLine({ step, error }: Failure): string {
+    const name = "topic" in step ? shownTopic(step.topic) : step.namespace;
+    return `${name}: cannot ${stepText(step)}. ${explained(this.#target, error)}`;
+  }
+}
+
+/** Identifies a step in a later plan. */
+function keyOf(step: Step): string {
+  const name = "policy" in step ? step.policy : "subscription" in step && step.subscription.name;
+  return JSON.stringify(["topic" in step && step.topic, step.action, name]);
+}
+
+function effectOf(
+  steps: readonly (Step & { readonly topic: string; readonly storedBytes: number })[],
+  url: string,
+): string {
+  const sizes = [...new Map(steps.map(({ topic, storedBytes }) => [topic, storedBytes])).values()];
+  const stored = formatBytes(sizes.reduce((sum, bytes) => sum + bytes, 0));
+  const has = (action: Step["action"]): boolean => steps.some((step) => step.action === action);
+  return [
+    `The steps marked with ! change ${counted(sizes.length, "topic")} with ${stored} of messages at ${url}.`,
+    ...(has("set-policy") ? ["A shorter retention or TTL deletes messages."] : []),
+    ...(has("create-subscription")
+      ? ["The backlog of a new subscription can exceed a quota, which stops producers."]
+      : []),
+  ].join(" ");
+}

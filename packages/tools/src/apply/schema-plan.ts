@@ -1,0 +1,101 @@
+import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
+import { subscriptionInName } from "@pulsewire/workbench/letters/letter-topics";
+import { about, type Definition, type Version } from "@pulsewire/workbench/schemas/definition";
+import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
+import { UsageError } from "@pulsewire/workbench/usage-error";
+import { requireFittingDefaults } from "../schema/cluster/change.ts";
+import { admitProducer, changeOf, registered, SPACES_REMOVED, type Subject } from "../schema/modules/admission.ts";
+import type { Offers } from "../schema/modules/module-host.ts";
+import type { PlannedCluster, Remark, TopicStep } from "./steps.ts";
+import type { Wanted } from "./wanted-modules.ts";
+
+/** What a topic's schema needs. All members are missing if it is up to date. */
+interface SchemaOutcome {
+  readonly step?: TopicStep & { readonly action: "register-schema" };
+  readonly conflict?: Remark;
+  readonly warning?: Remark;
+}
+
+/** Plans the schemas of topics. Asks the cluster about each topic once, although letter topics follow their sources. */
+export class SchemaPlan {
+  readonly #cluster: PlannedCluster;
+  readonly #wanted: Wanted;
+  readonly #hasNamespace: (topic: string) => Promise<boolean>;
+  readonly #topics: ReadonlyMap<string, WantedTopic>;
+  readonly #versions = new Map<string, Promise<Version[]>>();
+  readonly #own = new Map<string, Promise<SchemaOutcome>>();
+
+  constructor(cluster: PlannedCluster, wanted: Wanted, hasNamespace: (topic: string) => Promise<boolean>) {
+    this.#cluster = cluster;
+    this.#wanted = wanted;
+    this.#hasNamespace = hasNamespace;
+    this.#topics = new Map(wanted.topics.map((topic) => [topic.name, topic]));
+  }
+
+  async of(topic: WantedTopic): Promise<SchemaOutcome> {
+    const inherited = await this.#inherited(topic, new Set([topic.name]));
+    if (inherited === undefined) return this.#ownOutcome(topic);
+    const { latest: info } = registered({ ...(await this.#subject(topic)), versions: [inherited] });
+    const outcome = await this.#admit(topic, { producer: { info }, fallback: undefined });
+    const { kind, sources = [] } = topic.letters ?? {};
+    // Topics with different schemas can share a dead-letter topic that has a name of its own.
+    const mayBeShared = kind === "dead-letter" && sources.every((name) => !subscriptionInName(topic.name, name));
+    if (outcome.conflict === undefined || !mayBeShared) return outcome;
+    const message = "It rejects the schema of its source, so consumers will store their letters without a schema.";
+    return { warning: { ...outcome.conflict, message } };
+  }
+
+  /** Resolves with the schema that the first source of a topic's letters has after the plan. */
+  async #inherited({ letters }: WantedTopic, seen: Set<string>): Promise<Definition | undefined> {
+    for (const name of letters?.sources ?? []) {
+      if (seen.has(name)) continue;
+      const source = this.#topics.get(name) as WantedTopic;
+      const schema =
+        (await this.#inherited(source, seen.add(name))) ??
+        (await this.#ownOutcome(source)).step?.schema ??
+        (await this.#subject(source)).versions.at(-1);
+      if (schema !== undefined) return schema;
+    }
+    return undefined;
+  }
+
+  #ownOutcome(topic: WantedTopic): Promise<SchemaOutcome> {
+    return once(this.#own, topic.name, async () => {
+      if (!topic.isOwned || topic.definition === undefined) return {};
+      return this.#admit(topic, await this.#wanted.offersOf(topic.definition, registered(await this.#subject(topic))));
+    });
+  }
+
+  async #subject({ name: topic, origin: path }: WantedTopic): Promise<Subject> {
+    const { registry, rules } = this.#cluster;
+    const read = async (): Promise<Version[]> => ((await this.#hasNamespace(topic)) ? registry.versions(topic) : []);
+    return { registry, rules, topic, path, versions: await once(this.#versions, topic, read) };
+  }
+
+  async #admit(wanted: WantedTopic, offers: Pick<Offers, "producer" | "fallback">): Promise<SchemaOutcome> {
+    const { name: topic, origin } = wanted;
+    const subject = await this.#subject(wanted);
+    const isFirst = subject.versions.length === 0;
+    const change = changeOf(subject, offers.producer.info);
+    if (change !== undefined && !(await this.#hasNamespace(topic))) {
+      await about(origin, () => requireFittingDefaults(change));
+      return { step: { topic, action: "register-schema", schema: change.definition, isFirst } };
+    }
+    const admission = await about(origin, () => admitProducer(subject, offers));
+    const { definition: schema, version, hasSpaces, isAccepted, lines } = admission;
+    if (version !== undefined || (isAccepted && schema === undefined)) return {};
+    if (hasSpaces) throw new UsageError(`${origin}: ${SPACES_REMOVED}`);
+    if (schema !== undefined) return { step: { topic, action: "register-schema", schema, isFirst } };
+    const strategy = `pulsewire admin topicPolicies set-schema-compatibility-strategy ${shellQuoted(topic)} --strategy NAME`;
+    // No strategy helps if the client itself rejects the topic.
+    const allow = offers.producer.error === undefined ? ` A less strict strategy can allow it: \`${strategy}\`.` : "";
+    const message = `The schema is incompatible. Change it, or use a topic with another name.${allow}`;
+    return { conflict: { topic, origin, cause: "schema", message, details: lines.filter((line) => line !== "") } };
+  }
+}
+
+/** Returns the result of the first call for a key. */
+export function once<T>(results: Map<string, T>, key: string, compute: () => T): T {
+  if (!results.has(key)) results.set(key, compute());
+  return results.get(key) as T;
+}

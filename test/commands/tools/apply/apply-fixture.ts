@@ -1,0 +1,97 @@
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
+import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
+import { bundle, root } from "../../../support/bundle.ts";
+
+/** A cluster, with the access of a role that can do everything. */
+export interface Site {
+  readonly admin: PulsarAdmin;
+  readonly flags: readonly string[];
+  readonly clientOptions: PulsarClientOptions;
+}
+
+export function siteOf({ serviceUrl, adminUrl }: { serviceUrl: string; adminUrl: string }): Site {
+  const admin = new PulsarAdmin({ serviceUrl: adminUrl });
+  return { admin, flags: ["--admin-url", adminUrl], clientOptions: { serviceUrl } };
+}
+
+/** Returns a function that writes a module, in which `NS` is a namespace. Modules have their own copy of the client. */
+export function useModules(): (namespace: string, code: string) => string {
+  // Vitest leaves the files in node_modules to Node.
+  const parent = join(root, "node_modules/.cache");
+  mkdirSync(parent, { recursive: true });
+  const folder = mkdtempSync(join(parent, "apply-"));
+  beforeAll(async () => {
+    await bundle({ entry: "test/commands/tools/apply/module-kit.ts", outfile: join(folder, "kit.mjs") });
+  });
+  afterAll(() => rmSync(folder, { recursive: true }));
+  let count = 0;
+  return (namespace, code) => {
+    const path = join(folder, `topics-${count++}.mjs`);
+    const names = "defineSubscription, defineTopic, int32Schema, jsonSchema, stringSchema, z";
+    writeFileSync(path, `import { ${names} } from "./kit.mjs";\nconst NS = "${namespace}";\n${code}`);
+    return path;
+  };
+}
+
+export const newNamespace = (tenant = "public"): string => `${tenant}/n${randomUUID().slice(0, 8)}`;
+
+export function apply({ flags }: Pick<Site, "flags">, ...args: string[]): Promise<[code: number, output: string]> {
+  return runCli("apply", ...flags, ...args);
+}
+
+/** Runs the command, and expects an exit code. Resolves with the output. */
+export async function applied(code: number, ...args: Parameters<typeof apply>): Promise<string> {
+  const [actual, output] = await apply(...args);
+  expect(actual, output).toBe(code);
+  return output;
+}
+
+export async function send({ clientOptions }: Site, topic: string, ...texts: string[]): Promise<void> {
+  await using client = new PulsarClient(clientOptions);
+  for (const text of texts) await client.send(topic, text);
+}
+
+/** A service with every kind of step. */
+export const SERVICE = `
+export const orders = defineTopic(NS + "/orders", {
+  schema: jsonSchema(z.object({ id: z.number() })),
+  key: (order) => String(order.id),
+  setup: { partitions: 2, policies: { deduplicationEnabled: true } },
+});
+export const billing = defineSubscription({
+  topic: orders, subscription: "billing", type: "Shared", retryEnable: true, deadLetterPolicy: { maxRedeliverCount: 1 },
+});`;
+
+/**
+ * Starts a relay to an admin URL for the current test, which notes the requests that change something.
+ * @param intercept Returns the status with which to answer such a request instead of passing it on.
+ */
+export async function startRelay(
+  adminUrl: string,
+  intercept: (write: string, index: number) => number | undefined | Promise<number | undefined> = () => undefined,
+): Promise<{ flags: string[]; writes: string[] }> {
+  const writes: string[] = [];
+  const server = createServer(async (request, response) => {
+    const { method = "", url = "" } = request;
+    const body = await buffer(request);
+    const headers = { "content-type": "application/json" };
+    // These two routes of the registry only ask.
+    const isWrite = method !== "GET" && !/\/(version|compatibility)$/.test(url);
+    const status = isWrite ? await intercept(`${method} ${url}`, writes.push(`${method} ${url}`) - 1) : undefined;
+    if (status !== undefined)
+      return response.writeHead(status, headers).end(status === 204 ? "" : '{"reason":"on purpose"}');
+    const answer = await fetch(adminUrl + url, { method, headers, ...(body.length > 0 && { body }) });
+    return response.writeHead(answer.status, headers).end(await answer.text());
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close().closeAllConnections());
+  return { flags: ["--admin-url", `http://127.0.0.1:${server.address().port}`], writes };
+}
