@@ -221,6 +221,12 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     this.#output.send(command, entry);
   }
 
+  dropProducer(producerId: number): void {
+    const producer = this.producers.get(producerId);
+    producer?.topic.removeProducer(producer);
+    producer?.session.closeProducer(producer);
+  }
+
   // A closure in `send` or `#receive` would allocate for each command, even without an interceptor.
   #interceptsOutgoing(command: Command, entry: Uint8Array | undefined): boolean | undefined {
     return this.#broker.interceptor?.outgoing(this, command, () => this.#output.send(command, entry));

@@ -10,6 +10,8 @@ export interface InterceptedConnection {
   readonly producers: Attachments;
   readonly consumers: Attachments;
   send(command: Command): void;
+  /** Closes a producer, and ignores its messages until the client has registered it again. */
+  dropProducer(producerId: number): void;
 }
 
 /** Intercepts commands between clients and a broker. Used to inject faults. */

@@ -119,6 +119,9 @@ export class CommandFaultControl implements CommandFaults, CommandInterceptor {
     return this.#add("SEND", filter, (connection, command) => {
       const { producerId, sequenceId } = command.body as CommandSend;
       connection.send({ type: CommandType.SEND_ERROR, body: { producerId, sequenceId, error: code, message } });
+      // After other errors, clients send this message again. Later ones must not be stored before it.
+      if (code !== ServerError.NotAllowedError && code !== ServerError.ChecksumError)
+        connection.dropProducer(producerId);
       return true;
     });
   }
