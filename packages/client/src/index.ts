@@ -131,7 +131,7 @@ export interface PulsarClient extends AsyncDisposable {
    * In the handler of a message, call it without `await`, so that the drain also finishes that message.
    *
    * @example
-   * process.once("SIGTERM", async () => {
+   * process.on("SIGTERM", async () => {
    *   const { drained } = await client.close({ drain: true, timeoutMs: 20_000 });
    *   if (!drained) process.exitCode = 1;
    * });

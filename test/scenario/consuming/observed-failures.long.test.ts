@@ -114,8 +114,9 @@ describe.each(Object.keys(WAYS))("with %s", (way) => {
       await t.time.advance(3000);
       const traceId = (await letters.receive()).properties.traceparent.split("-")[1];
 
-      const about = ["attempt 1", "attempt 2", "attempt 3", "dead letter in .*jobs-s-DLQ.*attempt 3"];
-      expect(errors).toEqual(about.map((text) => expect.stringMatching(`/jobs.*${text}.*\n +at .*charge[^]*no funds`)));
+      const failures = [1, 2, 3].map((attempt) => `/jobs.*attempt ${attempt}.*\n +at .*charge[^]*no funds`);
+      const letter = "/jobs.*dead letter in .*jobs-s-DLQ.*attempt 3.*\n +caused by Error: no funds$";
+      expect(errors).toEqual([...failures, letter].map((text) => expect.stringMatching(text)));
       expect(traces).toEqual(Array(4).fill(traceId));
       expect(active).toEqual([true, true, true]);
       expect(new Set(spans().map((span) => span.spanContext().traceId))).toEqual(new Set([traceId]));

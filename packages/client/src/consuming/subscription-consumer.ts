@@ -371,6 +371,12 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     const given = isStrayArgument(options, "handlers") ? undefined : options;
     checkOptions("pause", given, { handlers: true });
     if (given === undefined) this.warnings.surplus("pause", [options], "it pauses all topics until resume");
+    if (given?.handlers === undefined && this.handlers?.isStartingRuns === true) {
+      this.warnings.once(
+        "pause() only stops fetching, so the handler still gets the messages that were already requested. To start no more, " +
+          "call pause({ handlers: true }). To keep this behaviour without the warning, pass { handlers: false }",
+      );
+    }
     this.observer?.onPause(true);
     if (trueOrFalse("handlers", given?.handlers, false)) this.handlers?.setPaused(true);
     this.#paused = true;
@@ -525,7 +531,7 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       partitions: this.#partitions,
       loops: this.loops,
       changes: this.#changes,
-      pause: () => this.pause(),
+      pause: () => this.pause({ handlers: false }),
       startNoMore: () => this.#startNoMore(),
       announce: () => this.#announceEnd(),
       stopDelivery: () => this.#stopDelivery(consumerClosed(this.subscription)),

@@ -17,6 +17,24 @@ describe("an error report", () => {
     expect(text(error)).toMatch(/^TypeError: fetch failed\n {4}at charge .*\n {2}caused by AggregateError\n {4}at /s);
   });
 
+  it.each([
+    "Workers.#call (/app/node_modules/@pulsewire/client/dist/chunk-client.cjs:1:2)",
+    "async loop (C:\\app\\node_modules\\@pulsewire\\client\\dist\\chunk-client.cjs:1:2)",
+    "/app/node_modules/.pnpm/x/node_modules/pulsewire/dist/pulsewire/client/chunk-client.cjs:1:2",
+    "fill (http://localhost:5173/node_modules/.vite/deps/@pulsewire_client.js?v=1:1:2)",
+    "AsyncResource.runInAsyncScope (node:async_hooks:206:9)",
+    "node:internal/process/task_queues:140:7",
+    "async node:internal/deps/undici/undici:1:2",
+    "eventLoopTick (ext:core/01_core.js:1:2)",
+  ])("logs the frame %s only as the first of a stack, and keeps it for a span", (internal) => {
+    const own = ["charge (file:///home/pulsewire/app.js:1:2)", "query (/app/node_modules/pg/client.js:1:2)"];
+    const stack = (frames) => frames.map((frame) => `\n    at ${frame}`).join("");
+    const all = stack([internal, internal, own[0], internal, own[1]]);
+    const report = new ErrorReport(Object.assign(new Error("no"), { stack: `Error: no${all}` }), undefined);
+    expect(report.details).toBe(stack([internal, ...own]));
+    expect(String(report)).toBe(`Error: no${all}`);
+  });
+
   it("describes any value", () => {
     const cyclic = { name: "Ada", self: {} };
     cyclic.self = cyclic;

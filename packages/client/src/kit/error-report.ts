@@ -15,6 +15,8 @@ const LENGTH_MAX = { name: 100, frame: 300, text: 1000, read: 4000 };
 const FIELDS: readonly string[] = ["code", "status", "statusCode", "reason", "error"];
 /** A line of a stack, in V8 or in other engines. */
 const FRAME = /^\s+at \S|^[^\s@]*@\S+:\d+$/;
+/** A frame whose path shows that it is in Pulsewire's installed packages, or in Node or Deno. */
+const INTERNAL_FRAME = /[\\/]@pulsewire[\\/_]|node_modules[\\/]pulsewire[\\/]|(^at (async )?|\()(node|ext):/;
 
 /** An error, one of its causes, or a member of an `AggregateError`. */
 interface Part {
@@ -84,13 +86,17 @@ export class ErrorReport {
     return this.#parts.map(({ relation, text }) => `${relation}${text}`).join(", ");
   }
 
-  /** The lines after the headline: the stack, and the causes with theirs. Each starts with a line break and is indented. */
+  /**
+   * The lines of a log after the headline: the stack, and the causes with theirs. Each starts with a line break and is
+   * indented. A stack has its first frame and those of the application.
+   */
   get details(): string {
-    const lines = this.#parts.flatMap(({ relation, text, frames }) => [
-      relation && `\n  ${relation}${text}`,
-      ...frames.map((frame) => `\n    ${logText(frame, LENGTH_MAX.frame)}`),
-    ]);
-    return lines.join("");
+    return this.#linesWith((frame, index) => index === 0 || !INTERNAL_FRAME.test(frame));
+  }
+
+  /** Same as `details`, without the stacks. */
+  get causes(): string {
+    return this.#linesWith(() => false);
   }
 
   /** A text that is the same for errors of one type from one place in the code. */
@@ -98,8 +104,17 @@ export class ErrorReport {
     return `${this.type?.replace(/\d+/g, "")} ${this.#parts[0]?.frames[0]}`;
   }
 
+  /** Returns the error and its causes with all their frames. */
   toString(): string {
-    return `${this.headline}${this.details}`;
+    return `${this.headline}${this.#linesWith(() => true)}`;
+  }
+
+  #linesWith(isShown: (frame: string, index: number) => boolean): string {
+    const lines = this.#parts.flatMap(({ relation, text, frames }) => [
+      relation && `\n  ${relation}${text}`,
+      ...frames.filter(isShown).map((frame) => `\n    ${logText(frame, LENGTH_MAX.frame)}`),
+    ]);
+    return lines.join("");
   }
 }
 

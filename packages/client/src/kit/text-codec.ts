@@ -13,17 +13,20 @@ export function isTextDecoder(decode: object): boolean {
   return textDecoders.has(decode);
 }
 
+/** `onKept` gets each field whose text is written although a transform has returned another text. */
+type TextWriter<T> = (value: T, onKept?: (field: string) => void) => string;
+
 const utf8 = new TextEncoder();
-const textWriters = new WeakMap<object, (value: never) => string>();
+const textWriters = new WeakMap<object, TextWriter<never>>();
 
 /** Returns the `encode` of a schema that writes text as UTF-8. */
-export function textEncoder<T>(write: (value: T) => string): (value: T) => Uint8Array {
+export function textEncoder<T>(write: TextWriter<T>): (value: T) => Uint8Array {
   const encode = (value: T): Uint8Array => utf8.encode(write(value));
   textWriters.set(encode, write);
   return encode;
 }
 
 /** Returns the function that writes the text of an `encode`, if it has one. */
-export function textWriterOf(encode: object): ((value: never) => string) | undefined {
+export function textWriterOf(encode: object): TextWriter<never> | undefined {
   return textWriters.get(encode);
 }

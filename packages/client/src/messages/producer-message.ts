@@ -2,7 +2,7 @@ import { isBytes, isDate, toBase64 } from "@pulsewire/runtime";
 import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot, snapshotOf } from "../kit/snapshot.ts";
-import { delay, describe, recordOf, suggestion } from "../options/check-options.ts";
+import { definedEntriesOf, delay, describe, suggestion } from "../options/check-options.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 
@@ -19,7 +19,7 @@ export interface ProducerMessage<T = Uint8Array> {
    * topic.
    */
   data?: Uint8Array | string | null;
-  /** Metadata for the application. */
+  /** Metadata for the application. A property whose value is `undefined` is left out. */
   properties?: Readonly<Record<string, string>>;
   /**
    * Determines the message's partition and its consumer on Key_Shared subscriptions. Compaction keeps the latest
@@ -132,7 +132,8 @@ export function copyOfMessage<T>(message: ProducerMessage<T>): ProducerMessage<T
     for (const field in FIELDS) if (field in message) Reflect.set(copy, field, Reflect.get(message, field));
   }
   const { properties, key, orderingKey, replicationClusters } = copy;
-  if (typeof properties === "object" && properties !== null) copy.properties = { ...recordOf(properties) };
+  if (typeof properties === "object" && properties !== null)
+    copy.properties = definedEntriesOf(properties) as Record<string, string>;
   if (typeof key === "object" && isBytes(key)) copy.key = copyOfBytes(key);
   if (typeof orderingKey === "object" && isBytes(orderingKey)) copy.orderingKey = copyOfBytes(orderingKey);
   if (Array.isArray(replicationClusters)) copy.replicationClusters = [...replicationClusters];
@@ -207,7 +208,8 @@ function checkProperties(properties: Readonly<Record<string, string>>): void {
     throw new InvalidConfigurationError("properties must be an object with strings as values");
   }
   for (const name in properties) {
-    if (typeof properties[name] !== "string")
+    // `copyOfMessage` leaves out a value that is `undefined`.
+    if (typeof properties[name] !== "string" && properties[name] !== undefined)
       throw new InvalidConfigurationError(`properties.${name} must be a string`);
   }
 }

@@ -29,12 +29,14 @@ export interface Subject {
 export class FailureLog {
   readonly #limiter: LogLimiter;
   readonly #latest = new BoundedMap<ErrorReport>(REMEMBERED_MAX);
+  /** The errors whose stacks are in the log. */
+  readonly #logged = new WeakSet<ErrorReport>();
 
   constructor(limiter: LogLimiter) {
     this.#limiter = limiter;
   }
 
-  /** Logs `what` has happened, followed by the error, the subject, what happens `next`, and the stack. */
+  /** Logs `what` has happened, followed by the error, the subject, what happens `next`, and the stack if it is new. */
   write(event: FailureEvent, what: string, error: ErrorReport, subject: Subject, next = ""): void {
     const { message, subscription, attempt, inTrace } = subject;
     // A binary key can be a part of the value.
@@ -44,15 +46,16 @@ export class FailureLog {
       subscription && `subscription ${subscription}`,
       key && `key ${keyText(key)}`,
     ];
-    this.#limiter.write({
+    const isLogged = this.#limiter.write({
       ...EVENTS[event],
       series: `${event} ${subscription} ${error.origin}`,
       variant: `${message.topic} ${error.summary}`,
       text: `${what}: ${error.headline} (${facts.filter(Boolean).join(", ")})${next}`,
-      error,
+      error: this.#logged.has(error) ? { details: error.causes } : error,
       inTrace,
       name: event === "deadLetter" ? message.messageId.toString() : undefined,
     });
+    if (isLogged) this.#logged.add(error);
   }
 
   remember(subject: Subject, error: ErrorReport): void {

@@ -78,12 +78,13 @@ export function optionalFunction<T>(name: string, value: T | undefined): T | und
 }
 
 /**
- * Returns an object with strings as values, such as properties. Throws `InvalidConfigurationError` for any other value.
+ * Returns an object with strings as values, such as properties, without those that are `undefined`. Throws
+ * `InvalidConfigurationError` for any other value.
  */
 export function textRecord(name: string, value: unknown): Readonly<Record<string, string>> | undefined {
   if (value === undefined) return undefined;
   checkObject(value, `${name} must be an object with strings as values`);
-  const record = recordOf(value);
+  const record = definedEntriesOf(value);
   for (const [key, entry] of Object.entries(record)) {
     if (typeof entry !== "string") {
       throw new InvalidConfigurationError(`${name}.${key} must be a string, not ${describe(entry)}`);
@@ -181,7 +182,14 @@ export function isPlainObject(value: unknown): value is Record<string, unknown> 
 export function recordOf<T extends object>(given: T): T | Record<string, string> {
   if (Array.isArray(given) || !(Symbol.iterator in given) || !("get" in given)) return given;
   const entries = [...(given as Iterable<[unknown, unknown]>)];
-  return Object.fromEntries(entries.map(([name, value]) => [name, String(value)]));
+  return Object.fromEntries(entries.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])));
+}
+
+/** Returns a copy of `recordOf`, without the values that are `undefined`. */
+export function definedEntriesOf(given: object): Record<string, unknown> {
+  const copy: Record<string, unknown> = { ...recordOf(given) };
+  for (const name in copy) if (copy[name] === undefined) delete copy[name];
+  return copy;
 }
 
 /** Same as `checkOptions`, for a function whose caller can pass a secret in place of the options. */

@@ -10,6 +10,7 @@ import {
   snapshotOfMessage,
 } from "../messages/producer-message.ts";
 import { describe } from "../options/check-options.ts";
+import type { Warnings } from "../options/warnings.ts";
 import { checkSchema } from "../schema/check-schema.ts";
 import { inputOf } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -25,6 +26,7 @@ export interface ValueWriterOptions {
   readonly keepsText?: boolean;
   /** Whether the messages name the schema, because their producer has registered another one. Default false. */
   readonly namesSchema?: boolean;
+  readonly warnings?: Warnings;
 }
 
 /** Takes the messages of the application: copies their fields, encodes their values, and adds their keys. */
@@ -34,6 +36,8 @@ export class ValueWriter {
   readonly #key: KeyOf | undefined;
   readonly #keepsText: boolean;
   readonly #namesSchema: boolean;
+  readonly #warnings: Warnings | undefined;
+  readonly #keptFields = new Set<string>();
 
   constructor(schema: Schema<never, unknown> | undefined, topic: string, options: ValueWriterOptions = {}) {
     this.#schema = schema;
@@ -41,6 +45,7 @@ export class ValueWriter {
     this.#key = options.key;
     this.#keepsText = options.keepsText ?? false;
     this.#namesSchema = options.namesSchema ?? false;
+    this.#warnings = options.warnings;
   }
 
   /**
@@ -193,10 +198,23 @@ export class ValueWriter {
     throw new PulsarError("InvalidMessage", `${this.#topic}: the message's key contradicts the definition; remove it`);
   }
 
+  readonly #onKept = (field: string): void => {
+    if (this.#keptFields.has(field)) return;
+    this.#keptFields.add(field);
+    this.#warnings?.once(
+      `${this.#topic}: the payload has the original text of ${field ? `the field ${field}` : "the value"}, because the result of its ` +
+        "transform would not read back unchanged. If the text is a secret, convert it before send. Otherwise, you can also convert it in the handler",
+      // Many topics can share one schema.
+      `${field} of ${this.#schema?.info?.schema}`,
+    );
+  };
+
   #encode(schema: Schema<never, unknown>, value: unknown): Uint8Array | string | null {
     try {
       const write = textWriterOf(schema.encode);
-      return write && this.#keepsText ? write(value as never) : schema.encode(value as never);
+      if (write === undefined) return schema.encode(value as never);
+      const data = write(value as never, this.#onKept);
+      return this.#keepsText ? data : payloadOf({ data });
     } catch (error) {
       if (error instanceof SchemaError) throw error;
       const type = schema.info?.type ?? (isTextDecoder(schema.decode) ? "JSON" : "BYTES");

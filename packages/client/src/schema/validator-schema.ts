@@ -46,7 +46,7 @@ export function validatorSchema(validator: StandardValidator, options: Validator
     const writer = once(() => new ValidatedWriter(reader(), origin, isDerived));
     return {
       encode: withInput(
-        textEncoder((value) => writer().write(value, snapshotOf)),
+        textEncoder((value, onKept) => writer().write(value, snapshotOf, onKept)),
         { shape: () => reader().shape, restore: (text) => reader().validate(text, origin).given },
       ),
       decode: textDecoder((text) => (validateReceived ? reader().read(text, origin) : parse(text))),

@@ -23,6 +23,7 @@ import { checkValueDepth } from "../limits.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
 import { isObject } from "../plain-data.ts";
 import { alternativesOf, isEmpty, oncePerShape, shapesIn, shapesUnder } from "./alternatives.ts";
+import { type KeptTexts, keptTexts, type OnKeptText } from "./kept-texts.ts";
 import type { PayloadOrigin } from "./payload.ts";
 import { type Choice, INPUT, nameOf, type Pass, type PayloadValue, payloadValue, placeOf } from "./payload-value.ts";
 import { type SameInput, sameInput } from "./same-input.ts";
@@ -42,6 +43,21 @@ import type { ValidatedReader } from "./validated-reader.ts";
 /** The kinds of shapes whose values a transform can change in place. */
 const MUTABLE = /date|bytes|any|hidden|object|array|set|map/;
 
+/** The JSON of a payload, and the value that it was written from. */
+interface Written {
+  readonly text: string;
+  readonly stored: unknown;
+}
+
+/** The results of transforms, and the paths at which a consumer would get something else with them. */
+interface Failed {
+  readonly results: StoredResult[];
+  readonly paths: Path[];
+}
+
+const isFailed = (outcome: Written | Failed | undefined): outcome is Failed =>
+  outcome !== undefined && "paths" in outcome;
+
 /** Writes the values of a validator as JSON, which lacks dates, bigints, bytes, sets, maps and `undefined`. */
 export class ValidatedWriter {
   readonly #reader: ValidatedReader;
@@ -58,6 +74,7 @@ export class ValidatedWriter {
   readonly #toValue: PayloadValue;
   /** Only set if the validator has a transform. */
   readonly #withResults: WithResults | undefined;
+  readonly #keptTexts: KeptTexts | undefined;
 
   /** A definition that `isDerived` from the validator gives fields their order, but rejects no valid value. */
   constructor(reader: ValidatedReader, origin: PayloadOrigin, isDerived: boolean) {
@@ -77,6 +94,8 @@ export class ValidatedWriter {
     );
     this.#toValue = payloadValue(reader.shape);
     this.#withResults = hasTransform(reader.shape) ? transformResults(reader.shape) : undefined;
+    const hides = shapes.some(({ kind }) => kind === "hidden");
+    this.#keptTexts = this.#isSame || this.#withResults || hides ? keptTexts(reader.shape) : undefined;
     this.#isDerived = isDerived;
     this.#isAmbiguous = converts && hasChoice;
     this.#hasCollections = shapes.some(needsFlattening);
@@ -88,24 +107,34 @@ export class ValidatedWriter {
   /**
    * Returns the JSON of the validated value. Throws unless a consumer gets the validated value back.
    * @param remember Returns a function that gives a value back as it is now, because a transform can change its argument.
+   * @param onKept Gets each field whose text is written although a transform has returned another text.
    */
-  write(value: unknown, remember?: (value: unknown, shape: Shape) => () => unknown): string {
+  write(value: unknown, remember?: (value: unknown, shape: Shape) => () => unknown, onKept?: OnKeptText): string {
     const recall = this.#canChangeInput && remember?.(value, this.#reader.shape);
     const result = validate(this.#reader.validator, value);
     if (result.issues !== undefined) throw issuesError(result.issues);
     const input = recall ? recall() : value;
-    const quick = this.#isSame
-      ? this.#isSame(input, result.value) && (this.#resultText(input, result.value, true) ?? this.#quickText(input))
-      : isCopy(input, result.value) && this.#quickText(result.value);
-    if (quick) return inLayoutOf(this.#origin.dialect, quick);
+    const { text, stored } = this.#written(input, result.value);
+    if (onKept !== undefined) this.#keptTexts?.(stored, result.value, onKept);
+    return inLayoutOf(this.#origin.dialect, text);
+  }
+
+  #written(input: unknown, validated: unknown): Written {
+    if (this.#isSame ? this.#isSame(input, validated) : isCopy(input, validated)) {
+      const stored = this.#isSame ? input : validated;
+      const withResults = this.#isSame && this.#resultText(input, validated, true);
+      if (withResults) return withResults;
+      const text = this.#quickText(stored);
+      if (text) return { text, stored };
+    }
     const reversed = new Set<string>();
     let reported: Misfit | undefined;
     for (;;) {
       const pass: Pass = { path: [], choices: [], reversed, settled: [], doubts: 0 };
-      const form = this.#toValue(input, result.value, pass);
-      const outcome = this.#textOf(form, input, result.value, pass);
+      const form = this.#toValue(input, validated, pass);
+      const outcome = this.#textOf(form, input, validated, pass);
       if (typeof outcome === "string")
-        return inLayoutOf(this.#origin.dialect, this.#resultText(form, result.value, false) ?? outcome);
+        return this.#resultText(form, validated, false) ?? { text: outcome, stored: form };
       // The structure does not show whether a default is valid, or whether a hidden part accepts its own result.
       const suspects = suspectsOf(outcome, pass);
       const first = suspects.reduce((least, { kind }) => Math.min(least, kind), INPUT);
@@ -119,39 +148,39 @@ export class ValidatedWriter {
    * Returns the JSON of a value with the results of its transforms, or `undefined` if every transform keeps its input.
    * @param isGiven Whether the validator has changed nothing else, so that a check of each part is enough.
    */
-  #resultText(form: unknown, validated: unknown, isGiven: boolean): string | undefined {
+  #resultText(form: unknown, validated: unknown, isGiven: boolean): Written | undefined {
     const withResults = this.#withResults;
     if (withResults === undefined) return undefined;
     let unstable: Set<string> | undefined;
-    /** Returns the JSON, or the results and the paths at which a consumer would get something else. */
-    const attempt = (skips: ResultPass["skips"]): string | undefined | { results: StoredResult[]; paths: Path[] } => {
+    const attempt = (skips: ResultPass["skips"]): Written | Failed | undefined => {
       const pass: ResultPass = { path: [], results: [], skips, doubts: 0 };
       const value = withResults(form, validated, pass);
       const { results } = pass;
       if (results.length === 0) return undefined;
       const quick = isGiven && pass.doubts === 0 && this.#quickText(value);
-      if (quick) return quick;
+      if (quick) return { text: quick, stored: value };
       const { text, paths } = this.#readBack(value, form, validated);
-      if (text === undefined || paths.length === 0) return text ?? { results, paths };
+      if (text === undefined) return { results, paths };
+      if (paths.length === 0) return { text, stored: value };
       // Some parts differ in every reading, such as a function or the current time.
       unstable ??= new Set(this.#readBack(form, form, validated).paths.map(keyOf));
       const isUnchecked = nearness(results.flatMap(({ path, isChecked }) => (isChecked ? [] : [path])));
       const caused = paths.filter((path) => !unstable?.has(keyOf(path)) || isUnchecked(path));
-      return caused.length === 0 ? text : { results, paths: caused };
+      return caused.length === 0 ? { text, stored: value } : { results, paths: caused };
     };
     try {
       let skips: ResultPass["skips"];
       for (;;) {
         const outcome = attempt(skips);
-        if (typeof outcome !== "object") return outcome;
+        if (!isFailed(outcome)) return outcome;
         const { results, paths } = outcome;
         const around = new Set(paths.flatMap(keysTo));
         let blamed = results.filter(({ path }) => around.has(keyOf(path)));
         const skipped = skips;
         if (blamed.length === 0) {
           // An exception or a misfit around the results names none of them, so try each transform alone.
-          const failsAlone = oncePerShape(
-            (own) => typeof attempt((shape, path) => shape !== own || !!skipped?.(shape, path)) === "object",
+          const failsAlone = oncePerShape((own) =>
+            isFailed(attempt((shape, path) => shape !== own || !!skipped?.(shape, path))),
           );
           blamed = results.filter(({ shape }) => failsAlone(shape));
         }

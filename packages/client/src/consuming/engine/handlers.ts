@@ -56,6 +56,11 @@ export class Handlers implements Engine {
     return this.#workers === undefined;
   }
 
+  /** Whether `run` or `runBatches` calls its handler for further messages. */
+  get isStartingRuns(): boolean {
+    return this.#workers?.work.way === "run" && !this.#workers.isStopped && !this.#isPaused;
+  }
+
   /** Resolves once a run that has been stopped has ended. `undefined` if there is no such run. */
   get stopping(): Promise<unknown> | undefined {
     return this.#workers?.isStopped === true ? this.#ended : undefined;

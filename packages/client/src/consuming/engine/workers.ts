@@ -8,6 +8,7 @@ import type { Loan } from "./loan.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { putBack, statesOf } from "./message-states.ts";
 import { Scheduler } from "./scheduler.ts";
+import { SlowBatches } from "./slow-batches.ts";
 import type { Call } from "./slow-calls.ts";
 import type { MessageWork, Operator, Reservation } from "./way-in.ts";
 
@@ -29,6 +30,8 @@ interface Worker {
  */
 export class Workers extends Scheduler<MessageWork> implements Operator {
   readonly #acknowledgesOnReturn = WAYS[this.work.way].acknowledgesOnReturn;
+  readonly #slowBatches =
+    this.work.way === "run" && this.parts.options.type === "Shared" ? new SlowBatches(this.parts.context) : undefined;
   readonly #workers = new Set<Worker>();
   readonly #free: Worker[] = [];
   #busy = 0;
@@ -96,6 +99,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
       const attempt = isYielding ? undefined : this.startNext();
       if (attempt === undefined) break;
       this.#busy++;
+      this.#slowBatches?.onStarted(attempt);
       const result = this.#call(attempt);
       if (result === undefined) this.#succeeded(attempt);
       else if (worker !== undefined && worker.attempt === undefined) this.#assign(worker, attempt, result);
@@ -194,6 +198,7 @@ export class Workers extends Scheduler<MessageWork> implements Operator {
 
   #finish(attempt: LoanAttempt): void {
     this.#busy--;
+    this.#slowBatches?.onEnded(attempt);
     this.slowCalls.onEnded(attempt);
     this.finish(attempt);
   }

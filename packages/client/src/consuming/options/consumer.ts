@@ -61,7 +61,7 @@ export interface SeekOptions {
 export interface PauseOptions {
   /**
    * Also starts no more messages in `run`, `runBatches`, a message listener or `acknowledging`. Running handlers finish.
-   * Default false.
+   * Default false. During `run` and `runBatches`, the client warns once unless you choose a value.
    */
   handlers?: boolean;
 }
@@ -141,7 +141,7 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
    *
    * @example
    * const stopping = new AbortController();
-   * process.once("SIGTERM", () => stopping.abort());
+   * for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => stopping.abort());
    * await consumer.run((message) => store(message.value), { concurrency: 10, signal: stopping.signal });
    */
   run(handler: MessageHandler<T>, options?: RunOptions<T>): Promise<void>;
