@@ -44,6 +44,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
     items: pages("guides", [
       ["A typed service", "services"],
       ["Local development", "local-development"],
+      ["Job queues", "job-queues"],
       ["Schemas", "schemas"],
       ["Connecting", "connecting"],
       ["Graceful shutdown", "graceful-shutdown"],

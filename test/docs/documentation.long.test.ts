@@ -62,7 +62,7 @@ async function runBlocks(name: string, blocks: readonly string[], cluster: Clust
   const text = moduleOf(blocks)
     .replace(/"\.\/(data(-\w+)?)"/g, (_, name: string) => JSON.stringify(join(data, name)))
     .replaceAll('"pulsar://localhost:6650"', "serviceUrl")
-    .replace(/\bprocess(?=\.(once|emit)\("SIGTERM")/g, "signals")
+    .replace(/\bprocess(?=\.(on\(signal|emit\("SIGTERM"))/g, "signals")
     .replaceAll('serviceUrl: "http://localhost:8080"', "serviceUrl: adminUrl")
     .replace(/\b(startClusters?)\((\{|(?=\)))/g, (_, start, brace) => `${start}({ pitfalls: true,${brace ? "" : " }"}`);
   writeFileSync(file, text);
@@ -72,12 +72,17 @@ async function runBlocks(name: string, blocks: readonly string[], cluster: Clust
   const signals = new EventEmitter();
   const running = run(cluster.serviceUrl, cluster.adminUrl, signals);
   const stop = async (): Promise<void> => {
-    if (!text.includes('signals.once("SIGTERM"')) return;
+    const services = text.split("signals.on(signal").length - 1;
+    if (services === 0) return;
     await expect.poll(() => printed, POLL).toEqual(expect.arrayContaining(promisedOutputs(blocks)));
-    await expect.poll(() => signals.listenerCount("SIGTERM"), POLL).toBe(1);
-    await signals.listeners("SIGTERM")[0]?.();
+    await expect.poll(() => signals.listenerCount("SIGTERM"), POLL).toBe(services);
+    // A launcher can deliver the signal twice.
+    await Promise.all(signals.listeners("SIGTERM").flatMap((listener) => [listener(), listener()]));
   };
   await Promise.all([running, stop()]);
+  // The examples for hot reloads keep their client there.
+  await globalThis.pulsar?.close();
+  globalThis.pulsar = globalThis.worker = undefined;
   return printed;
 }
 
@@ -172,6 +177,11 @@ describe("documentation examples", () => {
     const closing = /^ +(if .*)?(void \w+\.close\(|\w+\.abort\(\))/m;
     const pages = ["README.md", "packages/client/README.md", ...PAGES];
     expect(pages.filter((page) => blocksOf(page).some((code) => closing.test(code)))).toEqual([]);
+  });
+
+  it("keep listening after a signal, which a launcher can deliver twice", () => {
+    const pages = ["README.md", "packages/client/README.md", ...MANUAL];
+    expect(pages.filter((page) => readFileSync(join(root, page), "utf8").includes("process.once("))).toEqual([]);
   });
 
   it("are all in a form that a test runs", () => {

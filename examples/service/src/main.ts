@@ -48,8 +48,13 @@ server.listen(Number(process.env.PORT ?? 3000), "127.0.0.1", () => {
   console.log(`listening on http://127.0.0.1:${(server.address() as AddressInfo).port}`);
 });
 
+let isStopping = false;
+
 /** Accepts no more requests, finishes those that have been started, and then the orders in progress. */
 async function stop(): Promise<void> {
+  // A launcher can deliver a signal twice.
+  if (isStopping) return;
+  isStopping = true;
   const closed = once(server, "close");
   server.close();
   // Do not wait longer for callers that are too slow.
@@ -61,5 +66,4 @@ async function stop(): Promise<void> {
   await closeDatabase();
 }
 
-process.once("SIGTERM", stop);
-process.once("SIGINT", stop);
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, stop);
