@@ -62,6 +62,7 @@ export type {
   SeedNamespace,
   SeedRecord,
   SeedSchema,
+  SeedSubscriptionOptions,
   SeedTenant,
   SeedTopic,
 } from "./cluster/seed/seed-record.ts";

@@ -16,7 +16,7 @@ export async function runRegions(
   { cluster, seeds, json }: CliOptions,
   given: Pick<RegionsOptions, "regions" | "replicatedNamespaces">,
   logger: CommandLog,
-  foregroundOf: ServeInput["foreground"],
+  { foreground: foregroundOf, seed }: ServeInput & Required<Pick<ServeInput, "seed">>,
 ): Promise<number> {
   const { controlPort, clusterName, ...shared } = cluster;
   if (controlPort !== undefined) throw new UsageError("--control-port cannot be combined with --clusters");
@@ -26,7 +26,7 @@ export async function runRegions(
   await using clusters = await startClusters({ logger, ...shared, ...given });
   // The other clusters receive the messages of replicated namespaces from the first one.
   const [first = ""] = clusters.regions;
-  await (clusters.cluster(first) as RunningCluster).seedAll(seeds, { skipExisting: true });
+  await seed(clusters.cluster(first) as RunningCluster, seeds);
   const { clock } = createNodeRuntime();
   const log = new PitfallLog(logger.pitfall);
   const watched = shared.pitfalls ? clusters.regions.map((region) => clusters.cluster(region)) : [];

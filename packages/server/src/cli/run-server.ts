@@ -25,7 +25,7 @@ export async function runServer(input: ServeInput, onReady?: OnReady): Promise<n
 }
 
 async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Promise<number> {
-  const { args, env, fileSettings, bookiesFlag, moreOptions, beforeStart } = input;
+  const { args, env, fileSettings, bookiesFlag, moreOptions, beforeStart, seed = seedFiles } = input;
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
   const pitfalls = new PitfallLog(log.pitfall);
@@ -34,7 +34,7 @@ async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Pro
     for (const warning of options.warnings) log.warn(warning);
     Object.assign(options.cluster, moreOptions?.(options.cluster));
     await beforeStart?.(options);
-    if (options.regions !== undefined) return await runRegions(options, options.regions, log, input.foreground);
+    if (options.regions !== undefined) return await runRegions(options, options.regions, log, { ...input, seed });
     cluster = await startWithControl({
       logger: log,
       connectToCluster,
@@ -43,7 +43,10 @@ async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Pro
       ...(options.cluster.pitfalls ? { onLastPitfalls: pitfalls.add } : {}),
       ...options.cluster,
     });
-    await seed(cluster, options.seeds);
+    await seed(cluster, options.seeds).catch(async (error: unknown) => {
+      await cluster.close();
+      throw error;
+    });
   } catch (error) {
     const code = failedToStart(error, options?.cluster, bookiesFlag, log.fatal);
     if (options !== undefined) await input.afterFailure?.(error, options);
@@ -65,15 +68,9 @@ async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Pro
   }
 }
 
-/** Creates the topics of seed files. Closes the cluster and rejects with a `SeedError` if this fails. */
-async function seed(cluster: RunningCluster, paths: readonly string[]): Promise<void> {
-  try {
-    // Skip existing topics, because a data directory contains them from the first start.
-    await cluster.seedAll(paths, { skipExisting: true });
-  } catch (error) {
-    await cluster.close();
-    throw error;
-  }
+/** Skips existing topics, because a data directory contains them from the first start. */
+function seedFiles(cluster: RunningCluster, paths: readonly string[]): Promise<unknown> {
+  return cluster.seedAll(paths, { skipExisting: true });
 }
 
 function greeting(cluster: RunningCluster): string {

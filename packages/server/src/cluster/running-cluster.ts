@@ -7,6 +7,7 @@ import {
   type ServerRuntime,
   shareRuntime,
 } from "@pulsewire/runtime";
+import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
 import type { ClusterAdmin } from "../admin/cluster-admin.ts";
 import { LEDGER_ID_KEY } from "../bookkeeper/client/ledger-metadata-store.ts";
 import type { Authorizer } from "../broker/auth/authorizer.ts";
@@ -308,20 +309,27 @@ export class RunningCluster implements Cluster {
     await this.seedAll([source], options);
   }
 
-  /** Applies several sources as one seed, so that a later one can add to the topics of an earlier one. */
-  async seedAll(sources: readonly (string | readonly SeedRecord[])[], options: SeedOptions): Promise<void> {
-    if (sources.length === 0) return;
-    const { loadHeapMeter, Seeder } = await import("./seed/index.ts");
+  /**
+   * Applies the `topics` of definitions and several sources as one seed, so that a later one can add to the topics of an
+   * earlier one. Resolves with the full names of the topics that it has skipped.
+   */
+  async seedAll(
+    sources: readonly (string | readonly SeedRecord[])[],
+    options: SeedOptions,
+    topics: readonly WantedTopic[] = [],
+  ): Promise<string[]> {
+    if (sources.length + topics.length === 0) return [];
+    const { loadHeapMeter, Seeder, topicsSeed } = await import("./seed/index.ts");
     const heapLeftBytes = await loadHeapMeter();
-    const seeds: ParsedSeed[] = [];
+    const seeds: ParsedSeed[] = [topicsSeed(this.admin, topics)];
     for (const source of sources) {
       if (typeof source !== "string") seeds.push({ records: source });
       else seeds.push(await (await import("./seed/read-seed.ts")).readSeedFile(source));
     }
-    const add = (): Promise<void> => new Seeder(this.admin, options, heapLeftBytes).add(seeds);
+    const add = (): Promise<string[]> => new Seeder(this.admin, options, heapLeftBytes).add(seeds);
     if (options.skipExisting !== true) return add();
     // Take turns, because the topics of a running seed look like those of an interrupted one.
-    await this.#seeds.run(add);
+    return this.#seeds.run(add);
   }
 
   async exportTopics(topics: readonly string[]): Promise<SeedRecord[]> {

@@ -14,6 +14,7 @@ import {
   type Timer,
   type Traffic,
 } from "@pulsewire/runtime";
+import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
 import { checkNames } from "../check-names.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterOptions } from "../cluster/options/cluster-options.ts";
@@ -38,6 +39,15 @@ export interface TestClusterOptions extends Omit<ClusterOptions, "runtime"> {
    * connect. Default: `ports`, which opens free ports on 127.0.0.1.
    */
   network?: "ports" | "memory";
+  /**
+   * An imported module with results of `defineTopic` and `defineSubscription`, or a list of them. The cluster starts with what
+   * `pulsewire apply` would create, and also with the topics that have no `setup`. Topics from `from` or `dataDir` stay as they are.
+   * Default: none.
+   *
+   * @example
+   * await using t = await startTestCluster({ topics: await import("../src/topics.ts") });
+   */
+  topics?: object;
 }
 
 /** The time of a test cluster. */
@@ -303,6 +313,7 @@ export async function startTestClusterOn(
   observeTraffic?: () => Traffic,
 ): Promise<TestCluster> {
   const { clock, network, cluster } = checkedTestOptions(options);
+  const topics = options.topics === undefined ? [] : await topicsIn(options.topics);
   const own: ServerRuntime = {
     ...platform,
     messenger: createMemoryMessenger(),
@@ -313,7 +324,7 @@ export async function startTestClusterOn(
   // the future.
   const startMs = cluster.from?.takenAtMs;
   const time = new ClusterTime(own, { isVirtual: clock === "virtual", traffic, startMs });
-  return openTestCluster(platform, time, cluster, network);
+  return openTestCluster(platform, time, { ...cluster, network, topics });
 }
 
 /** Checks the options of a test cluster, and separates those of the cluster itself. Throws a `TypeError`. */
@@ -327,19 +338,32 @@ export function checkedTestOptions(
     "offloadStoreFor",
     ...((options as ClusterOptions | null)?.runtime === undefined ? ["runtime"] : []),
   ];
-  checkNames("startTestCluster", options, ["clock", "network", ...CLUSTER_OPTION_NAMES], hidden);
-  const { clock = "real", network = "ports", ...cluster } = options;
+  checkNames("startTestCluster", options, ["clock", "network", "topics", ...CLUSTER_OPTION_NAMES], hidden);
+  const { clock = "real", network = "ports", topics: _, ...cluster } = options;
   oneOf("clock", clock, ["real", "virtual"]);
   oneOf("network", network, ["ports", "memory"]);
   return { clock, network, cluster };
+}
+
+/** Returns what the option `topics` asks for. Rejects with a `TypeError` that names the invalid definition. */
+export async function topicsIn(exports: object): Promise<WantedTopic[]> {
+  const { wantedTopics } = await import("@pulsewire/workbench/definitions/wanted-topics");
+  try {
+    return wantedTopics([{ module: "the option topics", exports }]);
+  } catch (cause) {
+    throw new TypeError((cause as Error).message, { cause });
+  }
 }
 
 /** Starts a test cluster with the given time, which it then owns. */
 export async function openTestCluster(
   platform: ServerRuntime,
   time: ClusterTime,
-  options: ClusterOptions,
-  network: TestClusterOptions["network"],
+  {
+    network,
+    topics,
+    ...options
+  }: ClusterOptions & Pick<TestClusterOptions, "network"> & { topics: readonly WantedTopic[] },
   onRead?: () => void,
 ): Promise<TestCluster> {
   try {
@@ -347,6 +371,10 @@ export async function openTestCluster(
       ...options,
       pitfalls: options.pitfalls ?? true,
       runtime: time.runtime,
+    });
+    await cluster.seedAll([], { skipExisting: true }, topics).catch(async (error: unknown) => {
+      await cluster.close();
+      throw error;
     });
     await openControl(cluster, time, platform.network);
     // Keep the process alive while a test waits for the cluster. Without open ports, nothing else does.

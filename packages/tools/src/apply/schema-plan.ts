@@ -61,7 +61,7 @@ export class SchemaPlan {
 
   #ownOutcome(topic: WantedTopic): Promise<SchemaOutcome> {
     return once(this.#own, topic.name, async () => {
-      if (!topic.isOwned || topic.definition === undefined) return {};
+      if (topic.definition === undefined) return {};
       return this.#admit(topic, await this.#wanted.offersOf(topic.definition, registered(await this.#subject(topic))));
     });
   }

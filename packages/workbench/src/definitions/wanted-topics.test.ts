@@ -78,7 +78,7 @@ it("takes the schema from the owner, and that of letters from their source", () 
   const all = wanted({ reader, owner, billing });
   expect(all.t).toMatchObject({ origin: "owner in topics.ts", definition: owner, schema: { type: "STRING" } });
   expect(all.dead).toMatchObject({ isOwned: true, partitions: 2, schema: { type: "STRING" } });
-  expect(wanted({ reader }).t).toMatchObject({ isOwned: false, schema: { type: "INT32" } });
+  expect(wanted({ reader }).t).toMatchObject({ isOwned: false, schema: undefined });
   expect(wanted([defineTopic("t", { schema: bytesSchema(), setup: {} })]).t.schema).toBeUndefined();
 });
 

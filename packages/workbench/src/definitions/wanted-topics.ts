@@ -46,7 +46,7 @@ export interface WantedTopic {
   readonly policies: TopicSetupPolicies;
   /** The policies that keep brokers from deleting an owned topic. They apply only while it has no subscription at all. */
   readonly idlePolicies: TopicSetupPolicies;
-  /** The definition with the topic's own schema. One without `setup` counts only if the topic is not owned. */
+  /** The definition with `setup` that has the topic's schema. Another one can be a reader's narrower view. */
   readonly definition: TopicDefinition | undefined;
   /** The schema in a new cluster: that of the first source of its letters that has one, or else that of `definition`. */
   readonly schema: SchemaInfo | undefined;
@@ -116,8 +116,8 @@ interface Draft {
   isOwned: boolean;
   partitions?: number;
   readonly policies: Record<string, unknown>;
-  /** The first definition with a schema and `setup`, and the first with a schema only. */
-  readonly definitions: { owner?: TopicDefinition; reader?: TopicDefinition };
+  /** The first definition with a schema and `setup`. */
+  definition?: TopicDefinition;
   letters?: { kind: "retry" | "dead-letter"; readonly sources: string[] };
   readonly subscriptions: Map<string, WantedSubscription>;
   /** The value of each declared fact, and the export that has declared it. */
@@ -133,9 +133,9 @@ class Drafts {
     if (setup === undefined && obstacleOf(definition.name) !== undefined) return;
     const name = managedName(definition.name);
     const draft = this.#draftOf(name, origin, setup !== undefined);
-    const info = infoOf(definition);
-    if (info !== undefined) draft.definitions[setup === undefined ? "reader" : "owner"] ??= definition;
     if (setup === undefined) return;
+    const info = infoOf(definition);
+    if (info !== undefined) draft.definition ??= definition;
     checkSetup(setup);
     declare(draft, origin, `the schema of ${name}`, info && { ...info, name: "" });
     declare(draft, origin, `the partitions of ${name}`, setup.partitions);
@@ -181,11 +181,10 @@ class Drafts {
 
   topics(): WantedTopic[] {
     return [...this.#drafts].map(([name, draft]) => {
-      const { origin, isOwned, partitions, policies, letters } = draft;
+      const { origin, isOwned, partitions, policies, definition, letters } = draft;
       const subscriptions = [...draft.subscriptions.values()];
       const isAtRisk = isOwned && subscriptions.length === 0 && policies.inactiveTopicPolicies === undefined;
       const idlePolicies = isAtRisk ? KEPT : {};
-      const definition = definitionOf(draft);
       const schema = this.#schemaOf(name, new Set());
       return { name, origin, isOwned, partitions, policies, idlePolicies, definition, schema, letters, subscriptions };
     });
@@ -213,7 +212,6 @@ class Drafts {
       origin,
       isOwned: false,
       policies: {},
-      definitions: {},
       subscriptions: new Map(),
       facts: new Map(),
     };
@@ -227,7 +225,7 @@ class Drafts {
     seen.add(name);
     const draft = this.#drafts.get(name) as Draft;
     const inherited = draft.letters?.sources.map((source) => this.#schemaOf(source, seen)).find(Boolean);
-    return inherited ?? infoOf(definitionOf(draft));
+    return inherited ?? infoOf(draft.definition);
   }
 }
 
@@ -237,10 +235,6 @@ function declare({ facts }: Draft, origin: string, fact: string, value: unknown)
   const earlier = facts.get(fact) ?? { value, origin };
   if (!isSameOption(earlier.value, value)) throw new TypeError(`disagrees with ${earlier.origin} about ${fact}`);
   facts.set(fact, earlier);
-}
-
-function definitionOf({ isOwned, definitions }: Draft): TopicDefinition | undefined {
-  return isOwned ? definitions.owner : definitions.reader;
 }
 
 /** Returns `undefined` for a schema that clients do not register. */

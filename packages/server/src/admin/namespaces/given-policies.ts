@@ -56,7 +56,7 @@ export async function givenPolicies(
     const value = read(before, path);
     if (value !== undefined) {
       check?.(value, target);
-      fits?.(value, policies);
+      fits?.(value, policies, policies);
     }
     policies = slot.set(policies, value, clusterName);
   }

@@ -69,8 +69,10 @@ function setter<R>(policy: Policy<R>, record: PolicyRecord<R>): Handler {
     const isRemoval = given === undefined || (given === null && policy.mayBeEmpty === true);
     const value = isRemoval ? undefined : policy.read(given, policy.path);
     if (value !== undefined) policy.check?.(value, call);
+    // The change reports a missing namespace.
+    const namespace = policy.fits && (await call.context.resources.namespaces.get(call.namespace));
     await record.change(call, (stored) => {
-      if (value !== undefined) policy.fits?.(value, stored);
+      if (value !== undefined && namespace !== undefined) policy.fits?.(value, stored, namespace);
       return policy.slot.set(stored, value, call.context.clusterName);
     });
     return policy.status === undefined ? undefined : call.empty();

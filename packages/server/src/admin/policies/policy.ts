@@ -26,8 +26,8 @@ export interface Policy<R> {
   readonly read: Read;
   /** Throws an `AdminError` if a value of the right type is invalid. */
   readonly check?: (value: unknown, target: Pick<AdminCall, "context">) => void;
-  /** Throws an `AdminError` if a value conflicts with another policy of the record. */
-  readonly fits?: (value: unknown, record: R) => void;
+  /** Throws an `AdminError` if a value conflicts with another policy of the record, or of its namespace. */
+  readonly fits?: (value: unknown, record: R, namespace: Policies) => void;
   /** The method that sets the policy. Default: POST. */
   readonly method?: "PUT";
   /** The status of a successful change. Default: 204. */

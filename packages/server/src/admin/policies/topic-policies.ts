@@ -67,7 +67,8 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
       (p) => p.retention,
     ),
     check: checkRetention,
-    fits: (value, { backLogQuotaMap }) => retentionFitsQuota(value, backLogQuotaMap, "topic"),
+    fits: (value, { backLogQuotaMap }, { backlog_quota_map }) =>
+      retentionFitsQuota(value, { ...backlog_quota_map, ...backLogQuotaMap }, "topic"),
   },
   {
     ...object(

@@ -1,9 +1,10 @@
 import { type EffectivePolicies, effectivePolicies } from "../../broker/policies/effective-policies.ts";
-import type { TopicPolicies } from "../../broker/policies/policies.ts";
+import type { Policies, TopicPolicies } from "../../broker/policies/policies.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
 import { existingNamespace } from "../targets/existing-namespace.ts";
 import { topicExists } from "../targets/existing-topic.ts";
+import { TOPIC_POLICIES } from "./topic-policies.ts";
 
 /**
  * Returns the stored policies of the topic in the path, or undefined if none have ever been set. Rejects with status
@@ -33,10 +34,32 @@ export async function effectiveTopicPolicies(call: AdminCall): Promise<Effective
   return effectivePolicies(settings, namespace, await resources.topicPolicies.get(call.topic), clusterName);
 }
 
-async function topicWithPolicies(call: AdminCall): Promise<AdminCall["topic"]> {
+/** Sets policies of a topic, which are named as in their paths. Rejects as the operation of the invalid one does. */
+export async function setTopicPolicies(
+  target: Pick<AdminCall, "context" | "topic">,
+  given: Readonly<Record<string, unknown>>,
+): Promise<void> {
+  const { resources, clusterName } = target.context;
+  const topic = await topicWithPolicies(target);
+  const namespace = (await resources.namespaces.get(topic.namespace)) as Policies;
+  await resources.topicPolicies.update(topic, (stored) =>
+    TOPIC_POLICIES.reduce((record, { path, slot, read, check, fits }) => {
+      const value = (given[path] ?? undefined) === undefined ? undefined : read(given[path], path);
+      if (value === undefined) return record;
+      check?.(value, target);
+      fits?.(value, record, namespace);
+      return slot.set(record, value, clusterName);
+    }, stored),
+  );
+}
+
+export function hasTopicPolicies({ settings }: AdminCall["context"]): boolean {
+  return settings.topicLevelPoliciesEnabled && settings.systemTopicEnabled;
+}
+
+async function topicWithPolicies(call: Pick<AdminCall, "context" | "topic">): Promise<AdminCall["topic"]> {
   const { topic } = call;
-  const { topicLevelPoliciesEnabled, systemTopicEnabled } = call.context.settings;
-  if (!topicLevelPoliciesEnabled || !systemTopicEnabled) {
+  if (!hasTopicPolicies(call.context)) {
     const remedy = "Set topicLevelPoliciesEnabled and systemTopicEnabled to true";
     throw new AdminError(405, `Topic level policies is disabled. ${remedy}`);
   }

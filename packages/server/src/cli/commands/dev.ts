@@ -1,3 +1,4 @@
+import { loadClient } from "@pulsewire/tools/load-client";
 import type { ServingCommand } from "../command.ts";
 import { commandLog } from "../command-log.ts";
 import { devArguments, devParser } from "../dev/dev-arguments.ts";
@@ -19,11 +20,20 @@ export const dev: ServingCommand = {
       await new ProcessFamily(given[1], clock).end();
       return 0;
     }
-    const { args, command, resets, isDefaultFolder, json, wantsAllPitfalls } = devArguments(given, process.env);
+    const { args, command, modules, resets, isDefaultFolder, json, wantsAllPitfalls } = devArguments(
+      given,
+      process.env,
+    );
     const log = commandLog(args);
     const call = { given, isDefaultFolder };
     let addsRetention = true;
-    return serve({
+    let notice: string | undefined;
+    // A module with an error must stop the start before a reset deletes anything.
+    await using topics =
+      modules.length === 0
+        ? undefined
+        : await (await loadClient("--topics", () => import("../dev/dev-topics.ts"))).loadDevTopics(modules, runtime);
+    return await serve({
       args,
       env: process.env,
       moreOptions({ settings = {} }) {
@@ -38,10 +48,17 @@ export const dev: ServingCommand = {
         if (resets) await resetData(options, call, runtime);
         await ignoreInGit(options);
       },
+      ...(topics && {
+        async seed(cluster, paths) {
+          notice = await topics.seed(cluster, paths);
+          // A module can hold connections and timers.
+          await topics[Symbol.asyncDispose]();
+        },
+      }),
       async afterFailure(error, options) {
         if (await isCuredByReset(error, options, call)) log.fatal(RESET_ADVICE);
       },
-      foreground: (clusters) => devForeground(clusters, { command, json, addsRetention, clock, log }),
+      foreground: (clusters) => devForeground(clusters, { command, json, addsRetention, notice, clock, log }),
     });
   },
 };

@@ -22,6 +22,8 @@ export interface DevArguments {
   readonly args: readonly string[];
   /** The program and its arguments. Empty if there is none. */
   readonly command: readonly string[];
+  /** The modules with definitions, as the user has named them. */
+  readonly modules: readonly string[];
   readonly resets: boolean;
   readonly isDefaultFolder: boolean;
   readonly json: boolean;
@@ -34,12 +36,17 @@ export function devParser(): Command {
     .description(DESCRIPTION)
     .usage("[options] [-- command...]")
     .option("--reset", "delete the data first")
+    .option(
+      "--topics <module>",
+      "create the topics and subscriptions that this module defines, unless the topics exist; can be repeated",
+      (module: string, earlier: string[] = []) => [...earlier, module],
+    )
     .allowExcessArguments()
     .passThroughOptions()
     .addHelpText(
       "after",
       examples(
-        "pulsewire dev -- tsx watch src/worker.ts",
+        "pulsewire dev --topics src/topics.ts -- tsx watch src/worker.ts",
         "pulsewire dev --reset",
         "pulsewire dev --http-port 8081 -- vite",
       ),
@@ -73,7 +80,14 @@ export function devArguments(given: readonly string[], env: NodeJS.ProcessEnv): 
   if (command[0] === "" || command[0]?.startsWith("-")) {
     throw new UsageError(printable(`${JSON.stringify(command[0])} is not a command. Put the options of dev before --`));
   }
-  const { reset, dataDir, json, pitfalls } = parser.opts<{
+  const {
+    reset,
+    topics = [],
+    dataDir,
+    json,
+    pitfalls,
+  } = parser.opts<{
+    topics?: string[];
     reset?: true;
     pitfalls?: true;
     dataDir?: string[];
@@ -83,11 +97,12 @@ export function devArguments(given: readonly string[], env: NodeJS.ProcessEnv): 
     "--pitfalls",
     ...(dataDir === undefined ? ["--data-dir", DEV_FOLDER] : []),
     ...(env.PULSEWIRE_LOG_LEVEL ? [] : ["--log-level", "warn"]),
-    ...own.filter((argument) => argument !== "--reset"),
+    ...own.filter((argument, i) => !/^--(reset$|topics(=|$))/.test(argument) && own[i - 1] !== "--topics"),
   ];
   return {
     args,
     command,
+    modules: topics,
     resets: reset === true,
     isDefaultFolder: dataDir === undefined,
     json: json === true,

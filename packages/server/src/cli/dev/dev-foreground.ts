@@ -20,13 +20,15 @@ export interface DevForegroundOptions {
   readonly json: boolean;
   /** Whether `dev` has added to the default retention, so that production lacks it. */
   readonly addsRetention: boolean;
+  /** Printed after the URLs. */
+  readonly notice: string | undefined;
   readonly clock: Clock;
   readonly log: CommandLog;
 }
 
 /** Prints the URLs, and runs the command with those of the first cluster. Without a command, waits for a signal. */
 export function devForeground(clusters: readonly RunningCluster[], options: DevForegroundOptions): Foreground {
-  const { command, json, addsRetention, clock, log } = options;
+  const { command, json, addsRetention, notice, clock, log } = options;
   const notices = new Notices(clock, log.pitfall);
   for (const cluster of clusters) {
     notices.follow(cluster);
@@ -46,6 +48,7 @@ export function devForeground(clusters: readonly RunningCluster[], options: DevF
   if (json) console.log(JSON.stringify(clusters.length === 1 ? addressesOf(first) : addresses));
   else console.log([...clusters.flatMap(greeting), retentionText(first.options.settings)].join("\n"));
   if (clusters.some(isDamaged)) log.pitfall(`Some stored files are missing or damaged. ${RESET_ADVICE}`);
+  if (notice !== undefined) log.pitfall(notice);
   const variables = {
     PULSEWIRE_URL: first.serviceUrl,
     PULSEWIRE_ADMIN_URL: first.adminUrl,

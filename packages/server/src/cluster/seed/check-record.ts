@@ -1,6 +1,15 @@
 import { GIVEN_POLICY_NAMES } from "../../admin/namespaces/given-policies.ts";
+import { TOPIC_POLICIES } from "../../admin/policies/topic-policies.ts";
 import { checkNames } from "../../check-names.ts";
-import type { SeedMessage, SeedNamespace, SeedRecord, SeedSchema, SeedTenant, SeedTopic } from "./seed-record.ts";
+import type {
+  SeedMessage,
+  SeedNamespace,
+  SeedRecord,
+  SeedSchema,
+  SeedSubscriptionOptions,
+  SeedTenant,
+  SeedTopic,
+} from "./seed-record.ts";
 import { WrittenNumber } from "./written-number.ts";
 
 /** Returns whether a value has the required type, and describes that type. */
@@ -39,9 +48,16 @@ const NAMESPACE: Fields<SeedNamespace> = {
 const TOPIC: Fields<SeedTopic> = {
   topic: NAME,
   partitions: whole(1),
+  policies: OBJECT,
   schema: OBJECT,
   subscriptions: TEXTS,
+  subscriptionOptions: OBJECT,
   messages: LIST,
+};
+const TOPIC_POLICY_NAMES = TOPIC_POLICIES.map(({ path }) => path);
+const SUBSCRIPTION: Fields<SeedSubscriptionOptions> = {
+  initialPosition: named(/^(Earliest|Latest)$/, "Earliest or Latest"),
+  properties: PROPERTIES,
 };
 const SCHEMA: Fields<SeedSchema> = { type: NAME, schema: ANY, properties: PROPERTIES };
 const MESSAGE: Fields<SeedMessage> = {
@@ -76,7 +92,14 @@ export function checkRecord(record: unknown): asserts record is SeedRecord {
   const kind = (Object.keys(kinds) as (keyof typeof kinds)[]).find((name) => name in given);
   if (kind === undefined) throw new TypeError("needs a tenant, a namespace or a topic");
   checkFields(`a ${kind}`, given, kinds[kind], kind);
-  if (given.policies !== undefined) checkNames("policies", given.policies, GIVEN_POLICY_NAMES, FIELDS_OF_CLUSTER);
+  const { policies = {}, subscriptions = [], subscriptionOptions = {} } = record as SeedTopic;
+  if (kind === "topic") checkNames("policies", policies, TOPIC_POLICY_NAMES);
+  else checkNames("policies", policies, GIVEN_POLICY_NAMES, FIELDS_OF_CLUSTER);
+  for (const [name, options] of Object.entries(subscriptionOptions)) {
+    if (!subscriptions.includes(name))
+      throw new TypeError(`subscriptionOptions names ${shown(name)}, but subscriptions does not`);
+    checkFields(`the subscription ${shown(name)}`, options, SUBSCRIPTION);
+  }
   if (given.schema !== undefined) checkFields("a schema", given.schema, SCHEMA, "type");
 }
 

@@ -55,16 +55,28 @@ export interface SeedMessage {
   schemaVersion?: number;
 }
 
-/** Creates a topic with its namespace and tenant, unless they exist. Adds a schema, subscriptions and messages. */
+/** How a seed creates a subscription. */
+export interface SeedSubscriptionOptions {
+  /** `Latest` starts the subscription after all messages of the seed. Default: `Earliest`. */
+  initialPosition?: "Earliest" | "Latest";
+  /** The properties of the subscription. Default: none. */
+  properties?: Readonly<Record<string, string>>;
+}
+
+/** Creates a topic with its namespace and tenant, unless they exist. Adds policies, a schema, subscriptions and messages. */
 export interface SeedTopic {
   /** The name of a persistent topic, such as `orders` or `shop/eu/orders`. */
   topic: string;
   /** The number of partitions. Default: the topic has no partitions. */
   partitions?: number;
+  /** Policies by the names of their paths in Pulsar's admin API, such as `retention` or `messageTTL`. Default: none. */
+  policies?: Readonly<Record<string, unknown>>;
   /** The schema. Default: none. */
   schema?: SeedSchema;
-  /** Names of subscriptions that start with the first message. Default: none. */
+  /** Names of subscriptions. They start with the first message, unless `subscriptionOptions` says otherwise. Default: none. */
   subscriptions?: readonly string[];
+  /** The options of some of the `subscriptions`, by their names. Default: none. */
+  subscriptionOptions?: Readonly<Record<string, SeedSubscriptionOptions>>;
   /** Messages to add, in order. Default: none. */
   messages?: readonly SeedMessage[];
 }

@@ -3,6 +3,7 @@ import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
 import type { Encoded, ValueCodec } from "@pulsewire/workbench/messages/value-codec";
 import type { AdminContext, AdminTopic } from "../../admin/admin-context.ts";
 import { givenPolicies } from "../../admin/namespaces/given-policies.ts";
+import { setTopicPolicies } from "../../admin/policies/topic-policy-store.ts";
 import { addSchema } from "../../admin/schemas/schemas.ts";
 import { newPolicies } from "../../broker/resources/resources.ts";
 import { encodeSchemaVersion, type SchemaVersion } from "../../broker/schemas/schema-info.ts";
@@ -14,7 +15,15 @@ import { isText, loadSchemaCodec, textPayload, typedPayload } from "./payload.ts
 import type { ParsedSeed } from "./read-seed.ts";
 import { SeedError, type SeedErrorCode } from "./seed-error.ts";
 import { type HeapMeter, UNCHECKED_BYTES } from "./seed-heap.ts";
-import type { SeedMessage, SeedNamespace, SeedRecord, SeedSchema, SeedTenant, SeedTopic } from "./seed-record.ts";
+import type {
+  SeedMessage,
+  SeedNamespace,
+  SeedRecord,
+  SeedSchema,
+  SeedSubscriptionOptions,
+  SeedTenant,
+  SeedTopic,
+} from "./seed-record.ts";
 import { type SeedTarget, seedTarget } from "./seed-target.ts";
 import { TopicWriter } from "./topic-writer.ts";
 import { exactJson } from "./written-number.ts";
@@ -45,6 +54,8 @@ const HEAP_ADVICE = "raise Node's --max-old-space-size, or seed less";
 /** What a seed that skips existing topics does with a topic. */
 type TopicState = "created" | "resumed" | "skipped";
 
+type Subscription = SeedSubscriptionOptions & { readonly name: string };
+
 /** Stops a seed that has been applied in part. */
 class HeapFull extends Error {
   constructor({ skipExisting }: SeedOptions) {
@@ -73,6 +84,10 @@ export class Seeder {
   readonly #writers = new Map<string, Promise<TopicWriter>>();
   /** The codecs by the topic and the version of their schema. */
   readonly #codecs = new Map<string, ValueCodec>();
+  /** The tenants that this seed has created for a namespace. A later record can still give them their roles. */
+  readonly #impliedTenants = new Set<string>();
+  /** Creates the subscriptions that start after all messages of the seed. */
+  readonly #atEnd: (() => Promise<void>)[] = [];
   /** Number of messages without a key, which go to the partitions in turn. */
   #spread = 0;
   /** The message that is being checked or written, for the line in an error. */
@@ -84,8 +99,11 @@ export class Seeder {
     this.#options = options;
   }
 
-  /** Checks the records of all seeds, then applies them in order. Rejects with a `SeedError` that names the record. */
-  async add(seeds: readonly ParsedSeed[]): Promise<void> {
+  /**
+   * Checks the records of all seeds, then applies them in order. Resolves with the full names of the topics that it has
+   * skipped. Rejects with a `SeedError` that names the record.
+   */
+  async add(seeds: readonly ParsedSeed[]): Promise<string[]> {
     for (const seed of seeds) this.#check(seed);
     if (!(await this.#haveRoom(seeds.flatMap(({ records }) => records as readonly SeedRecord[])))) {
       const problem = "the topics of the seed do not fit into the heap";
@@ -101,6 +119,11 @@ export class Seeder {
         }
       }
       await this.#close();
+      for (const subscribe of this.#atEnd) {
+        await subscribe().catch((cause: Error) => {
+          throw new SeedError("Rejected", `a subscription could not be created: ${cause.message}`, { cause });
+        });
+      }
     } catch (error) {
       await this.#close().catch(() => undefined);
       await this.#deleteCreated();
@@ -109,6 +132,7 @@ export class Seeder {
     for (const [topic, state] of this.#states) {
       if (state !== "skipped") await this.#admin.resources.unfinishedSeeds.delete(topic);
     }
+    return [...this.#states].flatMap(([topic, state]) => (state === "skipped" ? [topic] : []));
   }
 
   #check(seed: ParsedSeed): void {
@@ -170,10 +194,13 @@ export class Seeder {
     else await this.#topic(record);
   }
 
-  async #tenant({ tenant, adminRoles = [] }: SeedTenant): Promise<void> {
+  async #tenant({ tenant, adminRoles }: SeedTenant): Promise<void> {
     const { tenants } = this.#admin.resources;
-    if (await tenants.exists(tenant)) return;
-    await tenants.create(tenant, { adminRoles: [...adminRoles], allowedClusters: [this.#admin.clusterName] });
+    const info = { adminRoles: [...(adminRoles ?? [])], allowedClusters: [this.#admin.clusterName] };
+    if (!(await tenants.exists(tenant))) {
+      await tenants.create(tenant, info);
+      if (adminRoles === undefined) this.#impliedTenants.add(tenant);
+    } else if (adminRoles !== undefined && this.#impliedTenants.delete(tenant)) await tenants.update(tenant, info);
   }
 
   async #namespace({ namespace, policies = {} }: SeedNamespace): Promise<void> {
@@ -191,7 +218,7 @@ export class Seeder {
   async #topic(record: ExportedRecord): Promise<void> {
     const target = seedTarget(this.#admin, record.topic);
     const { name } = target;
-    const { schema, subscriptions = [], messages = [] } = record;
+    const { policies = {}, schema, subscriptions = [], subscriptionOptions = {}, messages = [] } = record;
     const state = this.#options.skipExisting === true ? await this.#stateOf(target) : undefined;
     if (state === "skipped") {
       // A resumed topic needs the same partition for each message as in the interrupted seed.
@@ -204,13 +231,23 @@ export class Seeder {
     await target.create(record.partitions);
     // Create the partitions that an interruption has left out.
     if (state === "resumed" && record.partitions !== undefined) await this.#subscribe(target, []);
+    if (Object.keys(policies).length > 0) {
+      if (target.fullName !== name.toString())
+        throw new TypeError(`${target.fullName} is scalable, so it has no policies`);
+      await setTopicPolicies({ context: this.#admin, topic: name }, JSON.parse(exactJson(policies)));
+    }
     if (record[OWN_SCHEMA] === true) return this.#write(target, messages, await this.#ownSchema(name, schema));
     if (schema !== undefined) {
       const definition = typeof schema.schema === "string" ? schema.schema : exactJson(schema.schema);
       const version = await addSchema(this.#admin, name, { ...schema, schema: definition });
       this.#schemaVersions.set(name.toString(), Math.max(version, this.#schemaVersions.get(name.toString()) ?? -1));
     }
-    if (subscriptions.length > 0) await this.#subscribe(target, subscriptions);
+    const options = new Map(Object.entries(subscriptionOptions));
+    const all = subscriptions.map((one) => ({ name: one, ...options.get(one) }));
+    const late = all.filter(({ initialPosition }) => initialPosition === "Latest");
+    const early = all.filter(({ initialPosition }) => initialPosition !== "Latest");
+    if (early.length > 0) await this.#subscribe(target, early);
+    if (late.length > 0) this.#atEnd.push(() => this.#subscribe(target, late));
     if (messages.length > 0) await this.#write(target, messages);
   }
 
@@ -252,15 +289,16 @@ export class Seeder {
   }
 
   /** Creates the missing partitions or segments of a topic, and the missing subscriptions in each. */
-  async #subscribe(target: SeedTarget, subscriptions: readonly string[]): Promise<void> {
+  async #subscribe(target: SeedTarget, subscriptions: readonly Subscription[]): Promise<void> {
     const { all, writable } = await target.parts();
     const creatable = new Set(writable.map(String));
     await inTurns(this.#admin.clock, all, async (part) => {
       this.#step();
       const topic = await this.#admin.topic(part, creatable.has(part.toString()));
-      for (const name of subscriptions) {
+      for (const { name, initialPosition, properties } of subscriptions) {
         this.#step();
-        if (topic?.subscriptions.has(name) === false) await topic.createSubscription(name, "earliest");
+        if (topic?.subscriptions.has(name) !== false) continue;
+        await topic.createSubscription(name, initialPosition === "Latest" ? "latest" : "earliest", properties);
       }
     });
   }

@@ -3,7 +3,7 @@ import { createSeededRandom, deferred, type ServerRuntime, Timeout } from "@puls
 import type { AdminTopic } from "../../admin/admin-context.ts";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import { observeTraffic, platformRuntime } from "../platform.ts";
-import { checkedTestOptions, openTestCluster, type TestCluster, urlsOf } from "../test-cluster.ts";
+import { checkedTestOptions, openTestCluster, type TestCluster, topicsIn, urlsOf } from "../test-cluster.ts";
 import { type ApplicationParts, type Instance, type Launched, launch } from "./application.ts";
 import { ApplicationWork } from "./application-work.ts";
 import { CleanUps } from "./clean-ups.ts";
@@ -178,7 +178,9 @@ export class Run {
     const { network, cluster } = checkedTestOptions(this.#options.cluster);
     const retains = this.#habits.needsRetention && this.#plan.some((id) => behaviourOf(id) === "topic-move");
     const options = retains ? { ...cluster, settings: { ...RETENTION, ...cluster.settings } } : cluster;
-    const t = await openTestCluster(this.#platform, this.#time, options, network, () => {
+    const given = this.#options.cluster.topics;
+    const topics = given === undefined ? [] : await topicsIn(given);
+    const t = await openTestCluster(this.#platform, this.#time, { ...options, network, topics }, () => {
       this.#habits.needsRetention = true;
     });
     this.#cluster = t.cluster as RunningCluster;
