@@ -133,7 +133,10 @@ export class Registry {
         strategy: typeof strategy === "string" ? strategy : undefined,
       };
     } catch (error) {
-      return this.#rejected(topic, error);
+      const verdict = await this.#rejected(topic, error);
+      // Pulsar 2.10 fails the test of a first schema, but registers it.
+      const isFirst = verdict.reason?.includes("Do not have existing schema");
+      return isFirst ? { isCompatible: true, strategy: verdict.strategy } : verdict;
     }
   }
 
