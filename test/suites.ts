@@ -315,6 +315,15 @@ export const SUITES: readonly Suite[] = [
     fullRun: { versions: WHOLE },
   },
   {
+    name: "apply",
+    checks: "pulsewire apply sets up four versions of Pulsar, and a locked-down cluster.",
+    command: project("interop/apply/*", { globalSetup: BUNDLED_CLI, testTimeout: 240_000 }),
+    minutes: 8,
+    needs: "Java 17 and 21, Maven",
+    example: '-t "3.0.7 loses none"',
+    fullRun: { versions: WHOLE },
+  },
+  {
     name: "profiles",
     checks: "pulsarVersion behaves as each of these versions.",
     command: project("interop/profiles/*"),

@@ -14,6 +14,7 @@ import { type Findings, isMissed, tables, withoutJvmLimits } from "./figures.ts"
 import { loopbackBytesPerSecond } from "./loopback.ts";
 import { buildPackages } from "./shipped.ts";
 import { addon } from "./suites/addon.ts";
+import { apply } from "./suites/apply.ts";
 import { attacks } from "./suites/attacks.ts";
 import { authorities } from "./suites/authorities.ts";
 import { avro } from "./suites/avro.ts";
@@ -92,6 +93,7 @@ const suites: readonly Suite[] = [
   playground,
   terminal,
   move,
+  apply,
   durable,
   durableLatency,
   worstCases,
