@@ -47,6 +47,7 @@ const sidebar: DefaultTheme.SidebarItem[] = [
       ["Job queues", "job-queues"],
       ["Schemas", "schemas"],
       ["Connecting", "connecting"],
+      ["Deploying", "deploying"],
       ["Graceful shutdown", "graceful-shutdown"],
       ["Sending", "sending"],
       ["Consuming", "consuming"],

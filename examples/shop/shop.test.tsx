@@ -6,12 +6,12 @@ import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { startBilling } from "./src/billing.ts";
 import { Shop } from "./src/shop.tsx";
 import { client } from "./src/streams.ts";
-import { failedOrders } from "./src/topics.ts";
+import * as topics from "./src/topics.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 configure({ asyncUtilTimeout: 20_000 });
 
-const t = await startTestCluster({ clock: "virtual", network: "memory" });
+const t = await startTestCluster({ topics, clock: "virtual", network: "memory" });
 const server = setupServer(...pulsarHandlers(t, { webSocketUrl: import.meta.env.PULSEWIRE_WEBSOCKET_URL }));
 server.listen({ onUnhandledRequest: "error" });
 await startBilling(t.client);
@@ -35,5 +35,5 @@ test("gives up on an order after three attempts", async () => {
   await screen.findByText("durians");
   await t.time.advance(10_000); // Skips the delays of the retries.
   await screen.findByText("failed: durians have no price");
-  expect(await t.messages(failedOrders)).toMatchObject([{ properties: { DEAD_LETTER_ATTEMPTS: "3" } }]);
+  expect(await t.messages(topics.failedOrders)).toMatchObject([{ properties: { DEAD_LETTER_ATTEMPTS: "3" } }]);
 });

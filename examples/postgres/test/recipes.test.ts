@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { after, before, type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
-import { MessageId } from "@pulsewire/client";
+import { defineTopic, MessageId } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { Client } from "pg";
 import { addToOutbox } from "../src/outbox.ts";
@@ -49,9 +49,10 @@ async function replicate(...tables: string[]) {
 
 async function prepare(context: TestContext, { partitions = 0, tables = "schema.sql" } = {}) {
   await db.query(`ROLLBACK; DROP SCHEMA public CASCADE; CREATE SCHEMA public; ${await readFile(tables, "utf8")}`);
-  const t = await startTestCluster();
+  const setup = { ...orders.setup, ...(partitions > 0 && { partitions }) };
+  const t = await startTestCluster({ topics: [defineTopic(orders.name, { schema: orders.schema, setup })] });
   context.after(() => t.close());
-  const env = { ...process.env, PULSAR_URL: t.serviceUrl, PULSAR_ADMIN_URL: t.adminUrl };
+  const env = { ...process.env, PULSAR_URL: t.serviceUrl };
 
   function start(program: string, ...flags: string[]) {
     const child = spawn(process.execPath, ["--import", "tsx", `src/${program}.ts`, ...flags], {
@@ -114,8 +115,6 @@ async function prepare(context: TestContext, { partitions = 0, tables = "schema.
     assert.deepEqual((await db.query("SELECT customer, amount::int FROM totals ORDER BY customer")).rows, expected);
   }
 
-  if (partitions > 0) await t.admin.topics.createPartitioned(orders.name, partitions);
-  await run("setup");
   return { t, start, startStandby, fence, run, until, assertSent, assertCounted };
 }
 
@@ -397,9 +396,9 @@ test("a projection accepts no gap to another cluster, where its events would cou
 });
 
 test("the setup gives an existing topic its policies", LIMIT, async (context) => {
-  const { t, run } = await prepare(context);
+  const { t } = await prepare(context);
   await t.admin.topics.setPolicy(orders.name, "deduplicationEnabled", false);
-  await run("setup");
+  await promisify(execFile)("pulsewire", ["apply", "src/topics.ts", "--admin-url", t.adminUrl]);
   assert.equal(await t.admin.topics.getPolicy(orders.name, "deduplicationEnabled"), true);
 });
 

@@ -1,6 +1,6 @@
-import { multiplierRedeliveryBackoff, type PulsarClient } from "@pulsewire/client";
+import type { PulsarClient } from "@pulsewire/client";
 import { probeDatabase, storeCancellation, storeCharge, storePayment } from "./database.ts";
-import { invoices, type OrderEvent, orders } from "./topics.ts";
+import { billing, invoices, type OrderEvent } from "./topics.ts";
 
 const PRICE = 2;
 
@@ -9,14 +9,7 @@ const PRICE = 2;
  * crash, an event can arrive again, so all results carry the id of its order.
  */
 export async function startBilling(client: PulsarClient): Promise<void> {
-  const consumer = await client.subscribe({
-    topic: orders,
-    subscription: "billing",
-    type: "Key_Shared",
-    // Retry after 1, 2, 4, 8 and 16 seconds. An event that still fails becomes a dead letter.
-    negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff({ minDelayMs: 1000 }),
-    deadLetterPolicy: { maxRedeliverCount: 5, keepLetters: true },
-  });
+  const consumer = await client.subscribe(billing);
   // This runs until the client is closed. If the consumer fails, the rejection ends the process.
   void consumer.run(
     ({ value }) => apply(client, value),

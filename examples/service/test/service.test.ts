@@ -9,9 +9,9 @@ import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 import { useTestCluster } from "@pulsewire/server/testing";
-import { invoices } from "../src/topics.ts";
+import * as topics from "../src/topics.ts";
 
-const cluster = useTestCluster({ before, after }, { failOnPitfalls: true });
+const cluster = useTestCluster({ before, after }, { topics, failOnPitfalls: true });
 
 interface Service {
   readonly url: string;
@@ -55,7 +55,7 @@ function order(service: Service, customer: string, amount: number): Promise<Resp
 }
 
 test("every order is billed once, even if the service restarts", async () => {
-  const billed = await cluster().client.subscribe({ topic: invoices, subscription: "test" });
+  const billed = await cluster().client.subscribe({ topic: topics.invoices, subscription: "test" });
 
   const first = await startService();
   assert.equal((await fetch(`${first.url}/ready`)).status, 200);
@@ -100,9 +100,12 @@ test("an order that is still arriving when the service stops is accepted", async
   await orders.unsubscribe();
 });
 
-test("an order that Pulsar cannot store can be sent again", async () => {
+test("an order that Pulsar cannot store can be sent again", async (t) => {
   const service = await startService();
-  cluster().cluster.faults.failNextSend({ topic: "orders" });
+  for (const topic of ["orders-partition-0", "orders-partition-1"]) {
+    const fault = cluster().cluster.faults.failNextSend({ topic });
+    t.after(() => fault[Symbol.dispose]());
+  }
   assert.equal((await order(service, "customer-1", 1)).status, 503);
   assert.equal((await order(service, "customer-1", 1)).status, 201);
   await stopService(service);
@@ -129,7 +132,8 @@ test("an invalid order is rejected", async () => {
   await stopService(service);
 });
 
-test("the cluster accepts the definitions of the topics", async () => {
-  const { stdout } = await promisify(execFile)("npm", ["run", "check", "--", "--admin-url", cluster().adminUrl]);
-  assert.match(stdout, /2 of 2 definitions are compatible/);
+test("a deployment would leave the topics of this test as they are", async () => {
+  const flags = ["--check", "--admin-url", cluster().adminUrl];
+  const { stdout } = await promisify(execFile)("npm", ["run", "apply", "--", ...flags]);
+  assert.match(stdout, /is up to date: 3 topics/);
 });

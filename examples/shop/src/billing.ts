@@ -1,17 +1,10 @@
-import { multiplierRedeliveryBackoff, type PulsarClient } from "@pulsewire/client";
-import { failedOrders, type Order, orders, receipts } from "./topics.ts";
+import type { PulsarClient } from "@pulsewire/client";
+import { billing, type Order, receipts } from "./topics.ts";
 
 const PRICES: Record<string, number> = { apples: 3, pears: 4 };
 
 export async function startBilling(client: PulsarClient): Promise<void> {
-  const consumer = await client.subscribe({
-    topic: orders,
-    subscription: "billing",
-    type: "Shared",
-    // Wait longer after each failure. After three attempts, an order becomes a dead letter.
-    negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff({ minDelayMs: 1000 }),
-    deadLetterPolicy: { maxRedeliverCount: 2, deadLetterTopic: failedOrders, keepLetters: true },
-  });
+  const consumer = await client.subscribe(billing);
   void consumer.run(({ value }) => client.send(receipts, { orderId: value.id, text: charge(value) }));
 }
 

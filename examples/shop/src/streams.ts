@@ -5,7 +5,7 @@ import { failedOrders, orders, receipts } from "./topics.ts";
 
 export const client = createClient({ serviceUrl: import.meta.env.PULSEWIRE_WEBSOCKET_URL });
 
-// Old messages need a retention policy. `pulsewire dev` has one, and production must set its own.
+// The topics declare the retention that keeps their old messages.
 const startMessageId = MessageId.earliest;
 
 /** Emits all messages so far, newest first. */

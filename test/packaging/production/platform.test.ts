@@ -10,9 +10,9 @@ import { sleep } from "../../interop/client/kit.ts";
 import { ServiceFleet } from "../../interop/cluster/service-fleet.ts";
 import { startPooler, startPostgres, startStandby, variablesOf } from "../../interop/postgres.ts";
 import { root } from "../../support/bundle.ts";
-import { outputOf } from "../../support/process.ts";
+import { applyAs } from "./apply-as.ts";
 import { DAY_MS, startLockedCluster } from "./locked-cluster.ts";
-import { FROM_SOURCES, RECIPES, SupervisedRecipe } from "./supervised-recipe.ts";
+import { RECIPES, SupervisedRecipe } from "./supervised-recipe.ts";
 
 const CUSTOMERS = Array.from({ length: 10 }, (_, i) => `customer-${i}`);
 /** The life of the first certificates and tokens. The programs must start within this time. */
@@ -51,13 +51,9 @@ it("the examples lose nothing and count nothing twice through a renewal, a resta
     PULSAR_TOKEN_FILE: await cluster.issueToken(role, lifeMs),
   });
   const platform = await accessOf("platform");
-  for (const topic of ["orders", "outbox-orders"]) await admin.topics.createPartitioned(topic, 2);
-  for (const topic of ["invoices", "orders-billing-DLQ"]) await admin.topics.create(topic);
-  const setUp = { ...platform, ...FROM_SOURCES, PULSAR_ADMIN_URL: cluster.adminUrl };
-  await outputOf(process.execPath, ["--import", "tsx", "src/setup.ts"], RECIPES, setUp);
-  await admin.subscriptions.create("orders", "billing");
+  await admin.topics.createPartitioned("outbox-orders", 2);
+  await applyAs(cluster, "platform", "examples/service/src/topics.ts", "examples/postgres/src/topics.ts");
   await admin.subscriptions.create("invoices", "accounting");
-  await admin.subscriptions.create("orders-billing-DLQ", "dead-letters");
   await admin.topics.grant("orders", "billing", ["produce", "consume"]);
   await admin.topics.grant("invoices", "billing", ["produce"]);
   await admin.topics.grant("orders-billing-DLQ", "billing", ["produce", "consume"]);
