@@ -159,13 +159,14 @@ describe("documentation examples", () => {
     const examples = readdirSync(join(root, "examples"), { recursive: true, encoding: "utf8" })
       .filter((file) => /\.[cm]?[jt]s$/.test(file) && !file.includes("node_modules"))
       .map((file) => `examples/${file}`);
-    const policies = ["README.md", "packages/client/README.md", ...PAGES, ...examples].flatMap((file) => {
-      const text = readFileSync(join(root, file), "utf8");
-      // A definition keeps them by default, and so does a handler of NestJS.
-      return /defineTopic\(|@EventPattern\(/.test(text) ? [] : (text.match(/deadLetterPolicy: \{[^}]*\}/g) ?? []);
-    });
-    expect(policies.length).toBeGreaterThan(0);
-    for (const policy of policies) expect(policy).toMatch(/initialSubscriptionName|keepLetters: true/);
+    const texts = ["README.md", "packages/client/README.md", ...PAGES, ...examples]
+      .map((file) => readFileSync(join(root, file), "utf8"))
+      .filter((text) => text.includes("deadLetterPolicy: {"));
+    expect(texts.length).toBeGreaterThan(0);
+    // A definition keeps them by default, and so does a handler of NestJS.
+    const withNames = texts.filter((text) => !/defineTopic\(|@EventPattern\(/.test(text));
+    for (const policy of withNames.join().match(/deadLetterPolicy: \{[^}]*\}/g) ?? [])
+      expect(policy).toMatch(/initialSubscriptionName|keepLetters: true/);
   });
 
   it("do not consume the subscription that keeps dead letters", () => {

@@ -1,4 +1,4 @@
-import { P as Pitfall, a4 as NodeId, a5 as Disk, a6 as Messenger, a7 as ServerRuntime, a8 as Clock, a9 as Random, C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
+import { P as Pitfall, a5 as NodeId, a6 as Disk, a7 as Messenger, a8 as ServerRuntime, a9 as Clock, aa as Random, C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
 export { G as PitfallCode } from './types-cluster.d.js';
 import { PulsarClient, PulsarClientOptions } from '@pulsewire/client';
 import { T as TestClientOptions, a as TestClusterOptions, b as TestCluster } from './types-start-test-cluster.d.js';

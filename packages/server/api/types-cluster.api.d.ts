@@ -975,11 +975,17 @@ interface SeedMessage {
     partition?: number | undefined;
     schemaVersion?: number | undefined;
 }
+interface SeedSubscriptionOptions {
+    initialPosition?: "Earliest" | "Latest" | undefined;
+    properties?: Readonly<Record<string, string>> | undefined;
+}
 interface SeedTopic {
     topic: string;
     partitions?: number | undefined;
+    policies?: Readonly<Record<string, unknown>> | undefined;
     schema?: SeedSchema | undefined;
     subscriptions?: readonly string[] | undefined;
+    subscriptionOptions?: Readonly<Record<string, SeedSubscriptionOptions>> | undefined;
     messages?: readonly SeedMessage[] | undefined;
 }
 type SeedRecord = SeedTenant | SeedNamespace | SeedTopic;
@@ -1024,5 +1030,5 @@ interface Cluster extends AsyncDisposable {
     close(): Promise<void>;
     [Symbol.asyncDispose](): Promise<void>;
 }
-export { StorageError as $, MetadataError as M, NetworkError as N, ServerError as S, settingNames as a3, ClusterSnapshot as p };
-export type { AddBookieOptions as A, BrokerUrls as B, ClusterOptions as C, DecommissionOptions as D, Nodes as E, FailSendOptions as F, PitfallCode as G, HeldCommands as H, PulsarVersion as I, RestartOptions as J, SeedMessage as K, Logger as L, OrphansFound as O, Pitfall as P, SeedNamespace as Q, RecoveryProgress as R, SeedOptions as T, SeedRecord as U, SeedSchema as V, SeedTenant as W, SeedTopic as X, ServerErrorName as Y, ServerTlsOptions as Z, ServerTlsSettings as _, Cluster as a, StorageErrorCode as a0, UnderReplicatedLedger as a1, UnstartedBookie as a2, NodeId as a4, Disk as a5, Messenger as a6, ServerRuntime as a7, Clock as a8, Random as a9, AuthenticatingPeer as b, Authentication as c, AuthenticationOutcome as d, Authenticator as e, BackupReport as f, BookieFaults as g, BookieInfo as h, Broker as i, BrokerFaults as j, BrokerInfo as k, BrokerSettings as l, ClusterFaults as m, ClusterRecovery as n, ClusterSettings as o, CommandFault as q, CommandFaults as r, CommandFilter as s, CommandName as t, HttpContext as u, HttpHandler as v, MetadataErrorCode as w, MetadataFaults as x, MetadataStore as y, NetworkErrorCode as z };
+export { MetadataError as M, NetworkError as N, ServerError as S, StorageError as a0, settingNames as a4, ClusterSnapshot as p };
+export type { ServerTlsSettings as $, AddBookieOptions as A, BrokerUrls as B, ClusterOptions as C, DecommissionOptions as D, Nodes as E, FailSendOptions as F, PitfallCode as G, HeldCommands as H, PulsarVersion as I, RestartOptions as J, SeedMessage as K, Logger as L, OrphansFound as O, Pitfall as P, SeedNamespace as Q, RecoveryProgress as R, SeedOptions as T, SeedRecord as U, SeedSchema as V, SeedSubscriptionOptions as W, SeedTenant as X, SeedTopic as Y, ServerErrorName as Z, ServerTlsOptions as _, Cluster as a, StorageErrorCode as a1, UnderReplicatedLedger as a2, UnstartedBookie as a3, NodeId as a5, Disk as a6, Messenger as a7, ServerRuntime as a8, Clock as a9, Random as aa, AuthenticatingPeer as b, Authentication as c, AuthenticationOutcome as d, Authenticator as e, BackupReport as f, BookieFaults as g, BookieInfo as h, Broker as i, BrokerFaults as j, BrokerInfo as k, BrokerSettings as l, ClusterFaults as m, ClusterRecovery as n, ClusterSettings as o, CommandFault as q, CommandFaults as r, CommandFilter as s, CommandName as t, HttpContext as u, HttpHandler as v, MetadataErrorCode as w, MetadataFaults as x, MetadataStore as y, NetworkErrorCode as z };

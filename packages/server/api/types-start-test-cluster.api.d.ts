@@ -25,6 +25,7 @@ interface MessagesOptions<T = Uint8Array> {
 interface TestClusterOptions extends Omit<ClusterOptions, "runtime"> {
     clock?: "real" | "virtual" | undefined;
     network?: "ports" | "memory" | undefined;
+    topics?: object | undefined;
 }
 interface VirtualTime {
     now(): number;

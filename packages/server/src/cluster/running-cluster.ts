@@ -310,7 +310,7 @@ export class RunningCluster implements Cluster {
   }
 
   /**
-   * Applies the `topics` of definitions and several sources as one seed, so that a later one can add to the topics of an
+   * @internal Applies the `topics` of definitions and several sources as one seed, so that a later one can add to the topics of an
    * earlier one. Resolves with the full names of the topics that it has skipped.
    */
   async seedAll(

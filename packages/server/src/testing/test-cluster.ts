@@ -345,7 +345,7 @@ export function checkedTestOptions(
   return { clock, network, cluster };
 }
 
-/** Returns what the option `topics` asks for. Rejects with a `TypeError` that names the invalid definition. */
+/** @internal Returns what the option `topics` asks for. Rejects with a `TypeError` that names the invalid definition. */
 export async function topicsIn(exports: object): Promise<WantedTopic[]> {
   const { wantedTopics } = await import("@pulsewire/workbench/definitions/wanted-topics");
   try {
@@ -355,7 +355,7 @@ export async function topicsIn(exports: object): Promise<WantedTopic[]> {
   }
 }
 
-/** Starts a test cluster with the given time, which it then owns. */
+/** @internal Starts a test cluster with the given time, which it then owns. */
 export async function openTestCluster(
   platform: ServerRuntime,
   time: ClusterTime,
