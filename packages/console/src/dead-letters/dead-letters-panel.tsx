@@ -22,10 +22,10 @@ import { FilterBar, useFilter } from "../ui/filter-bar.tsx";
 import { count, countOf, recentTime } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
+import { ReturnDialog, type ReturnPlan } from "../ui/return-dialog.tsx";
 import { useSettled } from "../ui/use-settled.ts";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { CauseTable } from "./cause-table.tsx";
-import { ReturnDialog, type ReturnPlan } from "./return-dialog.tsx";
 
 /** The letters that a filter has selected. An action uses the same filter, because `time > 10m` depends on its age. */
 interface Found {

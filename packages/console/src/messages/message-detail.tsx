@@ -7,11 +7,13 @@ import { parseTopic, partitionIndex, type TopicRef } from "@pulsewire/workbench/
 import type { ReactNode } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
+import { useLetterState } from "../cluster/messages/use-letters.ts";
 import { CopyButton } from "../ui/copy-button.tsx";
 import { time } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { Payload } from "../ui/payload.tsx";
+import { Destination, ReturnButton } from "../ui/single-letter.tsx";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 import { MessageLife } from "./message-life.tsx";
 import { asPulsarAdmin, asTypeScript } from "./snippets.ts";
@@ -69,16 +71,34 @@ function Found({ topic, message }: { topic: TopicRef; message: SeenMessage }): R
       )}
       {message.problem !== undefined && <p className="bad">The value cannot be decoded: {message.problem}</p>}
       <Payload data={message.data} content={message.content} />
+      <Actions topic={topic} message={message} />
       <Facts message={message} />
       <div className="row">
-        <ViewLink view={topicView(topic, "produce", { copy: message.id })} className="button">
-          Edit and resend
-        </ViewLink>
         <CopyButton text={() => asTypeScript(topic, message, url)}>Copy as TypeScript</CopyButton>
         <CopyButton text={() => asPulsarAdmin(message)}>Copy as pulsar-admin</CopyButton>
       </div>
       <MessageLife topic={topic} message={message} />
     </div>
+  );
+}
+
+function Actions({ topic, message }: { topic: TopicRef; message: SeenMessage }): ReactNode {
+  const { data: state } = useLetterState(topic, message);
+  return (
+    <>
+      {state?.isOpen === true && <Destination topic={topic} letter={state.letter} what="This letter returns" />}
+      {state?.isOpen === false && (
+        <p role="status" className="destination">
+          This letter has been returned or dismissed.
+        </p>
+      )}
+      <div className="row">
+        {state?.isOpen === true && <ReturnButton topic={topic} letter={state.letter} />}
+        <ViewLink view={topicView(topic, "produce", { copy: message.id })} className="button">
+          Edit and resend
+        </ViewLink>
+      </div>
+    </>
   );
 }
 

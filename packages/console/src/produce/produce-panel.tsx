@@ -1,47 +1,115 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
-import { encodeAvro, indentedJson, type Json, parseWrittenJson } from "@pulsewire/schemas";
-import {
-  copyOf,
-  definitionOf,
-  editableText,
-  encodeText,
-  type OutgoingMessage,
-  sendAll,
-} from "@pulsewire/workbench/messages/outgoing";
+import { type AddressedMessage, ownPropertiesOf } from "@pulsewire/workbench/letters/letter";
+import { withNamedSchema } from "@pulsewire/workbench/letters/letter-schemas";
+import { groupOf } from "@pulsewire/workbench/letters/open-letters";
+import { returnLetter } from "@pulsewire/workbench/letters/return-letters";
+import { copyOf, sendAll } from "@pulsewire/workbench/messages/outgoing";
 import { readMessage } from "@pulsewire/workbench/messages/read-message";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { type ReactNode, useId, useMemo, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { useAnswer } from "../cluster/access/use-answer.ts";
+import { useAnswer, useRefresh } from "../cluster/access/use-answer.ts";
+import { useLetterState } from "../cluster/messages/use-letters.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
-import { ActionButton } from "../ui/action-button.tsx";
-import { JsonEditor } from "../ui/json-editor.tsx";
 import { Loaded } from "../ui/loaded.tsx";
+import { Destination } from "../ui/single-letter.tsx";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
-import { firstValue } from "./first-value.ts";
 import { ImportCard } from "./import-card.tsx";
-import { Labelled, ValueForm } from "./value-form.tsx";
+import { MessageForm, type MessageFormProps } from "./message-form.tsx";
 
 /** Sends messages to a topic: new ones, a changed copy of an earlier one, or those in a file. */
 export function ProducePanel({ topic }: { topic: TopicRef }): ReactNode {
   const [copied] = useViewState("copy");
   const schemas = useSchemas(topic);
-  const copy = useAnswer(["message", topic.name, copied], async (cluster) =>
-    copied === "" ? null : ((await readMessage(cluster, topic, copied)) ?? null),
+  // Only the list finds a message in chunks, so keep what the message's page has shown.
+  const copy = useAnswer<SeenMessage | null>(["message", topic.name, copied], async (cluster, _signal, before) =>
+    copied === "" ? null : ((await readMessage(cluster, topic, copied)) ?? before ?? null),
   );
   return (
     <Loaded answer={schemas} what="The schema of the topic">
       {(versions) => (
         <Loaded answer={copy} what="The message">
-          {(message) => (
-            <>
-              <MessageForm key={message?.id ?? ""} topic={topic} schema={schemaFor(versions, message)} copy={message} />
-              <ImportCard topic={topic} schema={versions.at(-1)} />
-            </>
-          )}
+          {(message) =>
+            message === null ? (
+              <Forms topic={topic} versions={versions} copy={null} />
+            ) : (
+              <CopyForms key={message.id} topic={topic} versions={versions} copy={message} />
+            )
+          }
         </Loaded>
       )}
+    </Loaded>
+  );
+}
+
+interface FormsProps {
+  topic: TopicRef;
+  versions: readonly StoredSchema[];
+  copy: SeenMessage | null;
+}
+
+function Forms({ topic, versions, copy, note }: FormsProps & Pick<MessageFormProps, "note">): ReactNode {
+  const cluster = useCluster();
+  const send: MessageFormProps["send"] = async (changes) => {
+    const [id = ""] = await sendAll(cluster, topic, [{ data: null, ...(copy && copyOf(copy)), ...changes }]);
+    return (
+      <>
+        Stored as <ViewLink view={topicView(topic, "messages", { message: id })}>message {id}</ViewLink>
+      </>
+    );
+  };
+  return (
+    <>
+      <MessageForm schema={schemaFor(versions, copy)} copy={copy} note={note} send={send} />
+      <ImportCard topic={topic} schema={versions.at(-1)} />
+    </>
+  );
+}
+
+/** Sends the correction of an open dead letter to where the letter came from, and any other copy to the same topic. */
+function CopyForms({ topic, versions, copy }: FormsProps & { copy: SeenMessage }): ReactNode {
+  const answer = useLetterState(topic, copy);
+  // The form keeps its destination if the letter is returned while the user types.
+  const [letter, setLetter] = useState<AddressedMessage>();
+  if (letter === undefined && answer.data?.isOpen) setLetter(answer.data.letter);
+  if (letter !== undefined) return <Correction topic={topic} letter={letter} />;
+  const note = (
+    <p className="destination">
+      This letter has been returned or dismissed, so a copy goes to <b>{topic.localName}</b>, as another dead letter.
+    </p>
+  );
+  return (
+    <Loaded answer={answer} what="The message">
+      {(state) => <Forms topic={topic} versions={versions} copy={copy} note={state && note} />}
+    </Loaded>
+  );
+}
+
+function Correction({ topic, letter }: { topic: TopicRef; letter: AddressedMessage }): ReactNode {
+  const cluster = useCluster();
+  const refresh = useRefresh();
+  const { source } = groupOf(letter);
+  // A letter without a schema must fit the schema of the topic that it returns to.
+  const hasSchema = letter.schemaVersion !== undefined;
+  const schemas = useSchemas(hasSchema ? topic : source);
+  const send: MessageFormProps["send"] = async (changes) => {
+    await returnLetter(cluster, letter, changes);
+    refresh();
+    return (
+      <>
+        Sent to <ViewLink view={topicView(source, "messages")}>{source.localName}</ViewLink>. The old letter is marked
+        as returned.
+      </>
+    );
+  };
+  return (
+    <Loaded answer={schemas} what="The schema of the topic">
+      {(versions) => {
+        const copy = { ...withNamedSchema(letter, versions), properties: ownPropertiesOf(letter) };
+        const note = <Destination topic={topic} letter={letter} what="The correction goes" />;
+        return <MessageForm schema={schemaFor(versions, copy)} copy={copy} note={note} send={send} sendsOnce />;
+      }}
     </Loaded>
   );
 }
@@ -49,200 +117,4 @@ export function ProducePanel({ topic }: { topic: TopicRef }): ReactNode {
 /** Returns the schema of the form: the one that a copied message was written with, or the latest. */
 function schemaFor(versions: readonly StoredSchema[], copy: SeenMessage | null): StoredSchema | null {
   return versions.find(({ version }) => version === copy?.schemaVersion) ?? versions.at(-1) ?? null;
-}
-
-interface MessageFormProps {
-  topic: TopicRef;
-  schema: StoredSchema | null;
-  copy: SeenMessage | null;
-}
-
-/** What the person has written. */
-interface Draft {
-  readonly text: string;
-  readonly key: string;
-  readonly properties: string;
-  readonly delaySeconds: string;
-}
-
-function draftOf(schema: StoredSchema | null, copy: SeenMessage | null): Draft {
-  const definition = definitionOf(schema);
-  const empty = definition === undefined ? "" : indentedJson(firstValue(definition));
-  const text = copy === null ? empty : editableText(copy);
-  const properties = Object.entries(copy?.properties ?? {}).map(([name, value]) => `${name}=${value}`);
-  return { text, key: copy?.key ?? "", properties: properties.join("\n"), delaySeconds: "" };
-}
-
-/** Parses lines such as `region=eu`. */
-export function propertiesIn(text: string): Record<string, string> {
-  const lines = text.split("\n").filter((line) => line.trim() !== "");
-  return Object.fromEntries(
-    lines.map((line) => {
-      const at = line.indexOf("=");
-      if (at <= 0) throw new TypeError(`Write a property as name=value, not ${JSON.stringify(line)}`);
-      return [line.slice(0, at).trim(), line.slice(at + 1)];
-    }),
-  );
-}
-
-function MessageForm({ topic, schema, copy }: MessageFormProps): ReactNode {
-  const cluster = useCluster();
-  const [draft, setDraft] = useState(() => draftOf(schema, copy));
-  const [mode] = useViewState("edit", "fields");
-  const [sentId, setSentId] = useState<string>();
-  const change = (part: Partial<Draft>): void => setDraft((before) => ({ ...before, ...part }));
-  const [original] = useState(draft);
-  // Bytes cannot be edited, so the copy has the same ones.
-  const isBinary = copy !== null && (copy.content.kind === "bytes" || copy.content.kind === "encrypted");
-  const send = async (): Promise<void> => {
-    setSentId(undefined);
-    const same = copy === null ? undefined : copyOf(copy);
-    const isSame = (field: keyof Draft): boolean => same !== undefined && draft[field] === original[field];
-    // The fields ask for hexadecimal, so a typing error there must not pass as bytes in Avro's standard JSON.
-    const type = mode !== "json" && schema?.type === "AVRO" ? definitionOf(schema) : undefined;
-    const edited = async (): Promise<OutgoingMessage> => ({
-      data: type === undefined ? await encodeText(schema, draft.text) : encodeAvro(type, parseWrittenJson(draft.text)),
-      schema: same?.schema ?? undefined,
-    });
-    const message = {
-      ...same,
-      ...(isSame("text") ? (same as OutgoingMessage) : await edited()),
-      ...(isSame("key") ? {} : { key: draft.key === "" ? undefined : draft.key }),
-      ...(isSame("properties") ? {} : { properties: propertiesIn(draft.properties) }),
-      deliverAfterMs: Number(draft.delaySeconds) * 1000,
-    };
-    setSentId((await sendAll(cluster, topic, [message]))[0]);
-  };
-  return (
-    <section className="card" aria-label="Send a message">
-      <header>
-        <h2>{copy === null ? "Send a message" : `Edit and resend ${copy.id}`}</h2>
-        {schema !== null && <span className="pill">{`${schema.type} schema, version ${schema.version}`}</span>}
-      </header>
-      <div className="form">
-        {isBinary ? (
-          <p className="soft">
-            {copy.content.kind === "encrypted"
-              ? "The value is encrypted, so the console cannot send it."
-              : `The value has ${copy.data.length} bytes that are not a text. They are sent unchanged.`}
-          </p>
-        ) : (
-          <ValueEditor schema={schema} text={draft.text} onChange={(text) => change({ text })} />
-        )}
-        <Metadata draft={draft} change={change} />
-        <div className="row">
-          <ActionButton isMain action={send}>
-            Send message
-          </ActionButton>
-          {sentId !== undefined && (
-            <span role="status">
-              Stored as <ViewLink view={topicView(topic, "messages", { message: sentId })}>message {sentId}</ViewLink>
-            </span>
-          )}
-        </div>
-      </div>
-    </section>
-  );
-}
-
-function Metadata({ draft, change }: { draft: Draft; change: (part: Partial<Draft>) => void }): ReactNode {
-  const id = useId();
-  return (
-    <div className="columns">
-      <div className="field">
-        <label htmlFor={`${id}k`}>Key</label>
-        <input id={`${id}k`} value={draft.key} onChange={({ target }) => change({ key: target.value })} />
-      </div>
-      <div className="field">
-        <label htmlFor={`${id}d`}>Deliver after, in seconds</label>
-        <input
-          id={`${id}d`}
-          type="number"
-          min={0}
-          placeholder="0"
-          value={draft.delaySeconds}
-          onChange={({ target }) => change({ delaySeconds: target.value })}
-        />
-      </div>
-      <div className="field">
-        <label htmlFor={`${id}p`}>Properties, one in each line</label>
-        <textarea
-          id={`${id}p`}
-          className="mono"
-          rows={2}
-          placeholder="region=eu"
-          value={draft.properties}
-          onChange={({ target }) => change({ properties: target.value })}
-        />
-      </div>
-    </div>
-  );
-}
-
-interface ValueEditorProps {
-  schema: StoredSchema | null;
-  text: string;
-  onChange: (text: string) => void;
-}
-
-const PROTOBUF_HINT =
-  'JSON with the fields in the tab Schema. Bytes are base64, enums are names, and a Timestamp is "2026-11-30T10:15:30Z".';
-
-/** The fields of a value, or its text. Both change the same text. */
-function ValueEditor({ schema, text, onChange }: ValueEditorProps): ReactNode {
-  const [mode, setMode] = useViewState("edit", "fields");
-  const id = useId();
-  const definition = useMemo(() => definitionOf(schema), [schema]);
-  if (definition === undefined) {
-    return (
-      <Labelled label="Value" hint={schema?.type === "PROTOBUF_NATIVE" ? PROTOBUF_HINT : undefined}>
-        {(control) => (
-          <textarea
-            {...control}
-            className="mono"
-            rows={5}
-            value={text}
-            onChange={({ target }) => onChange(target.value)}
-          />
-        )}
-      </Labelled>
-    );
-  }
-  const value = parsed(text);
-  return (
-    <div>
-      <fieldset className="switch">
-        <legend className="hidden">Edit the value as</legend>
-        {["fields", "json"].map((name) => (
-          <label key={name}>
-            <input type="radio" name={id} checked={mode === name} onChange={() => setMode(name)} />
-            {name === "json" ? "JSON" : "Fields"}
-          </label>
-        ))}
-      </fieldset>
-      {mode === "json" ? (
-        <JsonEditor label="Value" value={text} onChange={onChange} />
-      ) : value === undefined ? (
-        <p className="bad">The value is not valid JSON. Correct it there.</p>
-      ) : (
-        <div className="columns">
-          <ValueForm
-            type={definition}
-            isAvro={schema?.type === "AVRO"}
-            label=""
-            value={value.json}
-            onChange={(next) => onChange(indentedJson(next))}
-          />
-        </div>
-      )}
-    </div>
-  );
-}
-
-function parsed(text: string): { json: Json } | undefined {
-  try {
-    return { json: parseWrittenJson(text) };
-  } catch {
-    return undefined;
-  }
 }

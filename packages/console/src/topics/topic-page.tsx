@@ -38,7 +38,7 @@ function Topic({ topic }: { topic: TopicRef }): ReactNode {
   );
   return (
     <>
-      <TopicHeader topic={topic} partitions={answer.data?.partitions ?? 0} />
+      <TopicHeader topic={topic} partitions={answer.data?.partitions ?? 0} isSending={panel === "produce"} />
       <Loaded answer={answer} what={`The topic ${topic.localName}`} remedy={creation}>
         {(state) => (
           <>
@@ -51,7 +51,14 @@ function Topic({ topic }: { topic: TopicRef }): ReactNode {
   );
 }
 
-function TopicHeader({ topic, partitions }: { topic: TopicRef; partitions: number }): ReactNode {
+interface TopicHeaderProps {
+  topic: TopicRef;
+  partitions: number;
+  /** Whether the page shows a form with its own button to send. A link with the same look would discard the form. */
+  isSending: boolean;
+}
+
+function TopicHeader({ topic, partitions, isSending }: TopicHeaderProps): ReactNode {
   const [favourites, toggle] = useMarked("favourites");
   const isFavourite = favourites.has(topic.name);
   return (
@@ -73,7 +80,7 @@ function TopicHeader({ topic, partitions }: { topic: TopicRef; partitions: numbe
       {partitions > 0 && <span className="pill">{countOf(partitions, "partition")}</span>}
       {!topic.isPersistent && <span className="pill">not stored</span>}
       <span className="space" />
-      <ViewLink view={topicView(topic, "produce")} className="button main extra">
+      <ViewLink view={topicView(topic, "produce")} className={`button main extra${isSending ? " unseen" : ""}`}>
         Send message
       </ViewLink>
     </header>

@@ -1,6 +1,7 @@
-import { type ListedTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, type ListedTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react";
+import { useLetterCount } from "../cluster/messages/use-letters.ts";
 import { backlogOf, useTopic } from "../cluster/topics/use-topic.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { count, shortCount } from "../ui/format.ts";
@@ -150,8 +151,6 @@ function Line({ row }: { row: TreeRow }): ReactNode {
 
 function TopicLine({ topic, isFavourite }: { topic: ListedTopic; isFavourite: boolean }): ReactNode {
   const [current] = useViewState("topic");
-  const { data } = useTopic(topic, 5000);
-  const backlog = data === undefined ? undefined : backlogOf(data.stats);
   return (
     <ViewLink
       view={topicView(topic)}
@@ -163,12 +162,25 @@ function TopicLine({ topic, isFavourite }: { topic: ListedTopic; isFavourite: bo
         {isFavourite && <span aria-hidden="true">★ </span>}
         {topic.localName}
       </span>
-      {backlog !== undefined && (
-        <span className={backlog > 0 ? "badge warn" : "badge"} title="Backlog in entries">
-          {shortCount(backlog)}
-          <span className="hidden"> entries behind{backlog >= 10_000 ? ` (${count(backlog)})` : ""}</span>
-        </span>
-      )}
+      <Badge topic={topic} />
     </ViewLink>
+  );
+}
+
+/** The backlog of a topic. Returned letters stay in the backlog, so a dead-letter topic shows its open letters instead. */
+function Badge({ topic }: { topic: ListedTopic }): ReactNode {
+  const { data } = useTopic(topic, 5000);
+  const { data: open, error } = useLetterCount(topic, data?.partitions);
+  if (data === undefined || (open === undefined && error === null && isLetterTopic(topic))) return null;
+  const value = open?.letters ?? backlogOf(data.stats);
+  return (
+    <span className={value > 0 ? "badge warn" : "badge"} title={open ? "Open dead letters" : "Backlog in entries"}>
+      {open?.isEstimate && "≈ "}
+      {shortCount(value)}
+      <span className="hidden">
+        {open ? " open letters" : " entries behind"}
+        {value >= 10_000 ? ` (${count(value)})` : ""}
+      </span>
+    </span>
   );
 }

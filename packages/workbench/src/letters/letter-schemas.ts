@@ -1,15 +1,29 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
+import { REAL_SCHEMA } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
+import { schemaInfoOf } from "../messages/line-schema.ts";
 import type { OutgoingMessage } from "../messages/outgoing.ts";
 import { readMessage } from "../messages/read-message.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { schemasOf } from "../topics/schemas.ts";
-import { partitionIndex } from "../topics/topic-name.ts";
+import { partitionIndex, wholeName } from "../topics/topic-name.ts";
 import { UsageError } from "../usage-error.ts";
-import { type Letter, originalIdOf } from "./letter.ts";
+import { type AddressedMessage, type Letter, originalIdOf } from "./letter.ts";
 
 /** Types whose bytes mean something else with another version of the schema. */
 const POSITIONAL: readonly string[] = ["AVRO", "KEY_VALUE"];
+
+/**
+ * Returns a letter with the schema that it names in a property, because its dead-letter topic has rejected that schema.
+ * Returns any other letter as it is.
+ * @param versions The schemas of the topic that the letter came from.
+ */
+export function withNamedSchema(letter: AddressedMessage, versions: readonly StoredSchema[]): AddressedMessage {
+  const [, number, topic = ""] = /^(\d+)@(.+)/.exec(letter.properties[REAL_SCHEMA] ?? "") ?? [];
+  if (letter.schemaVersion !== undefined || wholeName(topic) !== wholeName(letter.source.name)) return letter;
+  const stored = versions.find(({ version }) => version === Number(number));
+  return stored === undefined ? letter : { ...letter, schemaVersion: stored.version, schema: schemaInfoOf(stored) };
+}
 
 /** Finds the schemas of dead letters that have lost theirs, as those of a consumer without a schema do. */
 export class LetterSchemas {

@@ -1,15 +1,24 @@
 import type { MessageId } from "@pulsewire/client";
-import { hasCredibleOrigin, LETTER } from "@pulsewire/protocol/letters";
+import {
+  FOREIGN_LETTER_PROPERTIES,
+  hasCredibleOrigin,
+  LETTER,
+  withoutLetterProperties,
+} from "@pulsewire/protocol/letters";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { parseId, type WrittenId } from "../messages/written-id.ts";
 import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
 
 /** A message in a dead-letter topic. */
-export interface Letter extends SeenMessage {
-  /** The id with the positions of all chunks. */
-  readonly messageId: MessageId;
+export interface AddressedMessage extends SeenMessage {
   /** The topic or partition that the letter returns to. */
   readonly source: TopicRef;
+}
+
+/** A letter that can be acknowledged. */
+export interface Letter extends AddressedMessage {
+  /** The id with the positions of all chunks. */
+  readonly messageId: MessageId;
 }
 
 /** Returns the topic that a message returns to, or `undefined` to leave the message out. */
@@ -40,8 +49,13 @@ export function sourceOf(letter: SeenMessage): TopicRef | undefined {
  * Returns whether a letter credibly came from the namespace of its dead-letter topic. Any producer can write another topic
  * into a letter, which the console would then send with the rights of its user.
  */
-export function isFromHere(letter: Letter, { namespace }: TopicRef): boolean {
+export function isFromHere(letter: AddressedMessage, { namespace }: TopicRef): boolean {
   return letter.source.namespace === namespace && hasCredibleOrigin(letter);
+}
+
+/** Returns the properties that a message had before it became a letter. */
+export function ownPropertiesOf({ properties }: SeenMessage): Record<string, string> {
+  return withoutLetterProperties(properties, FOREIGN_LETTER_PROPERTIES);
 }
 
 /** Returns the number of the partition that a letter came from, if it names only the whole topic. */

@@ -1,10 +1,11 @@
 import { LETTER } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
 import { type CauseGroup, Causes } from "../messages/letter-reason.ts";
+import type { SeenMessage } from "../messages/seen-message.ts";
 import { parseTopic, partitionNames, type TopicRef, wholeName } from "../topics/topic-name.ts";
-import { isFromHere, type Letter, sourceOf } from "./letter.ts";
+import { type AddressedMessage, isFromHere, type Letter, sourceOf } from "./letter.ts";
 import { subscriptionInName } from "./letter-topics.ts";
-import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
+import { lettersIn, opennessIn, type Stretch, stretchesOf } from "./stretches.ts";
 
 /** The letters of a dead-letter topic that are neither returned nor dismissed. */
 export interface OpenLetters {
@@ -26,11 +27,17 @@ export interface LetterGroup {
   readonly letters: number;
 }
 
-/** Counts a letter in its group, and returns the key of the group. */
-export function addToGroups(groups: Map<string, LetterGroup>, letter: Letter): string {
+/** Returns the topic and the subscription in which a letter has failed. */
+export function groupOf(letter: AddressedMessage): Omit<LetterGroup, "letters"> {
   const source = parseTopic(wholeName(letter.source.name)) ?? letter.source;
   const subscription =
     letter.properties[LETTER.subscription] ?? subscriptionInName(wholeName(letter.topic), source.name);
+  return { source, subscription };
+}
+
+/** Counts a letter in its group, and returns the key of the group. */
+export function addToGroups(groups: Map<string, LetterGroup>, letter: Letter): string {
+  const { source, subscription } = groupOf(letter);
   const key = JSON.stringify([source.name, subscription]);
   groups.set(key, { source, subscription, letters: (groups.get(key)?.letters ?? 0) + 1 });
   return key;
@@ -68,4 +75,44 @@ export async function findOpenLetters(
     bytes += letter.data.length;
   }
   return { total, returnable: [...groups.values()], causes: causes.groups(), oldest, stretches };
+}
+
+/** Resolves with a message as a letter, and with whether it is open. Resolves with undefined if it names no origin. */
+export async function findLetter(
+  cluster: Cluster,
+  message: SeenMessage,
+): Promise<{ letter: AddressedMessage; isOpen: boolean } | undefined> {
+  const source = sourceOf(message);
+  if (source === undefined) return undefined;
+  const [stretch] = await stretchesOf(cluster, [message.topic]);
+  return { letter: { ...message, source }, isOpen: stretch !== undefined && opennessIn(stretch)(message) };
+}
+
+/** The number of open letters in a topic. */
+export interface LetterCount {
+  readonly letters: number;
+  /** Whether the topic has too much to read, so that each open entry counts as one letter. */
+  readonly isEstimate: boolean;
+  readonly stretches: readonly Stretch[];
+}
+
+/** Number and total size of the entries that are read only to count their letters. */
+const COUNTED_MAX = 1000;
+const COUNTED_BYTES_MAX = 4 * 1024 * 1024;
+
+/** Counts the open letters of a topic at a small cost. Resolves with `before` if nothing has changed since. */
+export async function countOpenLetters(
+  cluster: Cluster,
+  topic: TopicRef,
+  partitions: number,
+  before: LetterCount | undefined,
+): Promise<LetterCount> {
+  const stretches = await stretchesOf(cluster, partitionNames(topic, partitions));
+  if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
+  const entries = stretches.reduce((sum, stretch) => sum + stretch.entries, 0);
+  const bytes = stretches.reduce((sum, stretch) => sum + stretch.bytes, 0);
+  if (entries > COUNTED_MAX || bytes > COUNTED_BYTES_MAX) return { letters: entries, isEstimate: true, stretches };
+  let letters = 0;
+  for await (const _ of lettersIn(cluster, stretches, sourceOf)) letters++;
+  return { letters, isEstimate: false, stretches };
 }

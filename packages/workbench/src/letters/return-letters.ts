@@ -1,12 +1,13 @@
-import { FOREIGN_LETTER_PROPERTIES, withoutLetterProperties } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
 import { copyOf, type OutgoingMessage, sendAll } from "../messages/outgoing.ts";
+import type { SeenMessage } from "../messages/seen-message.ts";
+import { comparePositions } from "../topics/positions.ts";
 import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
 import { UsageError } from "../usage-error.ts";
-import { type Addressing, type Letter, originalPartition } from "./letter.ts";
+import { type Addressing, type Letter, originalPartition, ownPropertiesOf, sourceOf } from "./letter.ts";
 import { LetterSchemas } from "./letter-schemas.ts";
 import { ReturnedLetters } from "./returned-letters.ts";
-import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
+import { lettersIn, type Stretch, stretchesOf, wholeStretch } from "./stretches.ts";
 
 /** Number and total size of the letters that are sent before they are acknowledged. */
 const GROUP_MAX = 500;
@@ -20,6 +21,8 @@ export interface Returning {
   readonly isWanted: (letter: Letter) => boolean;
   /** Whether to acknowledge the letters without sending them. Default false. */
   readonly dismisses?: boolean;
+  /** What to change in each copy. New `data` needs its `schema`. Default: nothing. */
+  readonly correction?: Partial<OutgoingMessage>;
   /** Stops before the next letter is sent. The letters that are already sent are still acknowledged. */
   readonly signal?: AbortSignal;
   /** Called with the number of letters that have just been acknowledged. */
@@ -31,16 +34,17 @@ export interface Returning {
  * Rejects if a letter cannot be sent. No letter is lost then, but some that are still open can already have a copy.
  */
 export async function returnLetters(cluster: Cluster, returning: Returning): Promise<void> {
-  const { stretches, addressing, isWanted, dismisses = false, signal, onReturned } = returning;
-  const copies = new Copies(cluster);
+  const { stretches, addressing, isWanted, dismisses = false, correction = {}, signal, onReturned } = returning;
+  const copies = new Copies(cluster, correction);
   const records = new Map<string, ReturnedLetters>();
   try {
     const open: Stretch[] = [];
-    for (const { name, last } of stretches) {
+    for (const { name, first, last } of stretches) {
       if (signal?.aborted) return;
       records.set(name, await ReturnedLetters.open(cluster, name));
       const [now] = await stretchesOf(cluster, [name]);
-      if (now !== undefined) open.push({ ...now, last });
+      if (now !== undefined)
+        open.push({ ...now, first: comparePositions(first, now.first) > 0 ? first : now.first, last });
     }
     for await (const group of groupsOf(lettersIn(cluster, open, addressing), isWanted, signal)) {
       for (const { record, ids } of sharesOf(records, group)) record.requireRoom(ids);
@@ -56,6 +60,32 @@ export async function returnLetters(cluster: Cluster, returning: Returning): Pro
   } finally {
     await Promise.all([...records.values()].map((record) => record[Symbol.asyncDispose]()));
   }
+}
+
+/** Returns one letter as `returnLetters` does. Rejects with a `UsageError`, and sends nothing, if it is not open any more. */
+export async function returnLetter(
+  cluster: Cluster,
+  letter: SeenMessage,
+  correction: Partial<OutgoingMessage> = {},
+): Promise<void> {
+  const { ledgerId, entryId } = letter;
+  const last = { ledgerId, entryId };
+  let returned = 0;
+  // A letter in chunks has the position of its last chunk, so only a search from the start finds it.
+  for (const first of [last, { ledgerId: 0, entryId: 0 }]) {
+    await returnLetters(cluster, {
+      stretches: [wholeStretch(letter.topic, first, last)],
+      addressing: sourceOf,
+      // A cluster that has started afresh uses the same ids for other letters.
+      isWanted: ({ id, publishTime }) => id === letter.id && publishTime === letter.publishTime,
+      correction,
+      onReturned(letters) {
+        returned += letters;
+      },
+    });
+    if (returned > 0) return;
+  }
+  throw new UsageError(`Letter ${letter.id} has been returned, dismissed or deleted meanwhile, so nothing was sent`);
 }
 
 /** Returns the ids of letters for each partition that has some. */
@@ -94,12 +124,14 @@ async function* groupsOf(
 /** Sends letters as they were before they became dead letters. */
 class Copies {
   readonly #cluster: Cluster;
+  readonly #correction: Partial<OutgoingMessage>;
   readonly #schemas: LetterSchemas;
   readonly #partitions = new Map<string, readonly string[]>();
   readonly #subscribed = new Set<string>();
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, correction: Partial<OutgoingMessage>) {
     this.#cluster = cluster;
+    this.#correction = correction;
     this.#schemas = new LetterSchemas(cluster);
   }
 
@@ -149,9 +181,7 @@ class Copies {
   }
 
   async #originalOf(letter: Letter): Promise<OutgoingMessage> {
-    const copy = copyOf(letter);
-    const own = withoutLetterProperties(letter.properties, FOREIGN_LETTER_PROPERTIES);
-    const schema = copy.schema === null ? await this.#schemas.of(letter) : copy.schema;
-    return { ...copy, schema, properties: own };
+    const copy = { ...copyOf(letter), properties: ownPropertiesOf(letter), ...this.#correction };
+    return copy.schema === null ? { ...copy, schema: await this.#schemas.of(letter) } : copy;
   }
 }

@@ -2,7 +2,7 @@ import type { Consumer, MessageId } from "@pulsewire/client";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION, RETURNED } from "../topics/own-subscriptions.ts";
-import { keyOf } from "../topics/positions.ts";
+import { keyOf, type Position } from "../topics/positions.ts";
 import { UsageError } from "../usage-error.ts";
 
 /**
@@ -21,10 +21,10 @@ export async function returnedParts({ admin }: Cluster, name: string): Promise<R
   return Object.fromEntries(properties.filter(([entry, mask]) => /^\d+:\d+$/.test(entry) && /^[\da-f]+$/.test(mask)));
 }
 
-const maskOf = (parts: ReturnedParts, id: MessageId): bigint => BigInt(`0x${parts[keyOf(id)] ?? 0}`);
+const maskOf = (parts: ReturnedParts, id: Position): bigint => BigInt(`0x${parts[keyOf(id)] ?? 0}`);
 
 /** Returns whether a message of a partly returned batch is returned. */
-export function isReturnedPart(parts: ReturnedParts, id: MessageId): boolean {
+export function isReturnedPart(parts: ReturnedParts, id: Position & { readonly batchIndex: number }): boolean {
   return id.batchIndex >= 0 && ((maskOf(parts, id) >> BigInt(id.batchIndex)) & 1n) === 1n;
 }
 

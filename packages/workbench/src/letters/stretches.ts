@@ -6,6 +6,8 @@ import {
   type CursorPlace,
   comparePositions,
   entriesIn,
+  entriesOf,
+  entriesUpTo,
   entryStates,
   ledgerSizes,
   openRuns,
@@ -24,6 +26,12 @@ export interface Stretch {
   readonly parts: ReturnedParts;
 }
 
+/** A stretch with the number of its open entries, and its estimated size, which includes the returned ones between them. */
+export interface MeasuredStretch extends Stretch {
+  readonly entries: number;
+  readonly bytes: number;
+}
+
 const NOTHING_RETURNED: CursorPlace = { markDeletePosition: "", readPosition: "", individuallyDeletedMessages: "" };
 
 /** Returns a stretch that includes the returned and dismissed letters. */
@@ -32,11 +40,11 @@ export function wholeStretch(name: string, first: Position, last: Position): Str
 }
 
 /** Resolves with the stretches of those topics or partitions that exist and have open letters. */
-export async function stretchesOf(cluster: Cluster, names: readonly string[]): Promise<Stretch[]> {
+export async function stretchesOf(cluster: Cluster, names: readonly string[]): Promise<MeasuredStretch[]> {
   return (await Promise.all(names.map((name) => stretchOf(cluster, name)))).flat();
 }
 
-async function stretchOf(cluster: Cluster, name: string): Promise<Stretch[]> {
+async function stretchOf(cluster: Cluster, name: string): Promise<MeasuredStretch[]> {
   const stats = await cluster.admin.topics.internalStats(name).catch((error: { status?: number }) => {
     // Brokers delete unused partitions, and keep their topic.
     if (error.status !== 404) throw error;
@@ -47,9 +55,18 @@ async function stretchOf(cluster: Cluster, name: string): Promise<Stretch[]> {
   const cursor = { ...NOTHING_RETURNED, markDeletePosition, individuallyDeletedMessages };
   const sizes = ledgerSizes(stats);
   const runs = openRuns(sizes, cursor);
-  const [first, last] = [positionIn(sizes, runs, 0), positionIn(sizes, runs, entriesIn(runs) - 1)];
+  const entries = entriesIn(runs);
+  const [first, last] = [positionIn(sizes, runs, 0), positionIn(sizes, runs, entries - 1)];
   if (first === undefined || last === undefined) return [];
-  return [{ name, first, last, cursor, parts: returned === undefined ? {} : await returnedParts(cluster, name) }];
+  const parts = returned === undefined ? {} : await returnedParts(cluster, name);
+  const share = (entriesUpTo(sizes, last) - entriesUpTo(sizes, first) + 1) / entriesOf(sizes);
+  return [{ name, first, last, cursor, parts, entries, bytes: stats.totalSize * share }];
+}
+
+/** Returns the function that tells whether a message of a stretch's topic is neither returned nor dismissed. */
+export function opennessIn({ cursor, parts }: Stretch): (id: Position & { readonly batchIndex: number }) => boolean {
+  const stateOf = entryStates(cursor);
+  return (id) => stateOf(id) !== "acknowledged" && !isReturnedPart(parts, id);
 }
 
 /** Number of messages that the readers of all stretches fetch ahead. */
@@ -90,7 +107,7 @@ async function* lettersOf(
   addressing: Addressing,
   receiverQueueSize: number,
 ): AsyncGenerator<Letter, void> {
-  const { name, first, last, cursor, parts } = stretch;
+  const { name, first, last } = stretch;
   const { autoConsumeSchema, MessageId } = await import("@pulsewire/client");
   const { avroFormat } = await import("../messages/avro-format.ts");
   const client = await cluster.client();
@@ -105,12 +122,12 @@ async function* lettersOf(
     subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
     cryptoFailureAction: "CONSUME",
   });
-  const stateOf = entryStates(cursor);
+  const isOpen = opennessIn(stretch);
   while (await reader.hasMessageAvailable()) {
     const message = await reader.readNext({ timeoutMs: 10_000 });
     const { messageId } = message;
     if (comparePositions(messageId, last) > 0) return;
-    if (stateOf(messageId) === "acknowledged" || isReturnedPart(parts, messageId)) continue;
+    if (!isOpen(messageId)) continue;
     // A filter decides which letters are removed, so it needs the fields of large values too.
     const seen = seenMessage(message, Number.POSITIVE_INFINITY);
     const source = addressing(seen);

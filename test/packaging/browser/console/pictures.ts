@@ -18,6 +18,7 @@ const PAGES: Readonly<Record<string, string>> = {
   start: "topic/messages?topic=public/default/telemetry&start=at&at=10m",
   letters: "topic/letters?topic=public/default/orders-billing-DLQ",
   letter: "topic/messages?topic=public/default/orders-billing-DLQ",
+  correction: "topic/messages?topic=public/default/orders-billing-DLQ",
   states: "topic/messages?topic=public/default/orders&subscription=billing&start=oldest",
   produce: "topic/produce?topic=public/default/orders",
   editor: "topic/produce?topic=public/default/orders&edit=json",
@@ -74,10 +75,14 @@ try {
     if (button !== undefined) await page.getByRole("button", { name: button, exact: true }).first().click();
     if (typed !== undefined) await page.getByLabel("Name", { exact: true }).fill(typed);
     await page.waitForTimeout(button === undefined ? 2500 : 1000);
-    if (name === "messages" || name === "letter") {
+    if (["messages", "letter", "correction"].includes(name)) {
       // The rows move while messages arrive, so a click with the mouse would miss.
       await page.locator(".whole-row").nth(3).dispatchEvent("click");
       await page.waitForTimeout(1000);
+    }
+    if (name === "correction") {
+      await page.getByRole("link", { name: "Edit and resend" }).click();
+      await page.getByText("The correction goes").waitFor();
     }
     if (isReadme) await page.waitForTimeout(15_000);
     for (const [width, colorScheme] of looks) {

@@ -1,8 +1,8 @@
 import type { LetterGroup } from "@pulsewire/workbench/letters/open-letters";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
-import { Command, Confirm } from "../ui/confirm.tsx";
-import { countOf } from "../ui/format.ts";
+import { Command, Confirm } from "./confirm.tsx";
+import { countOf } from "./format.ts";
 
 /** Letters to return or dismiss, as they were when the user chose them. */
 export interface ReturnPlan {
