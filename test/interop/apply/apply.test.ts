@@ -91,7 +91,7 @@ describe("locked-down 4.2.4", () => {
     await applied(0, deployer, module, "--check");
     for (const role of ["service", "reader", "stranger"]) {
       const output = await applied(2, await as(role), module, "--check");
-      expect(output).toContain("lacks a permission");
+      expect(output).toMatch(/lacks a permission.*administers the tenant/);
     }
     // With a grant on one topic, the broker hides whether another one exists.
     await applied(2, await as("reader"), write(namespace, 'export default defineTopic(NS + "/absent");'), "--dry-run");

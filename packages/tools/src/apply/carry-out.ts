@@ -46,13 +46,15 @@ export async function carryOut(
   return failures;
 }
 
-type Answered = { readonly status?: number };
+/** Returns what the cluster has answered. The errors of the registry have the same fields, also as the cause of another. */
+export function answerIn(error: unknown): Partial<Pick<AdminError, "code" | "status" | "reason">> {
+  return [error, (error as Error).cause].find((own) => "status" in Object(own)) ?? {};
+}
 
 /** Returns whether further requests are useless: the role lacks a right, or the cluster does not answer. */
 export function isLasting({ error }: Pick<Failure, "error">): boolean {
   if (error instanceof Rejected) return false;
-  // The errors of the registry have a status too, also where they are the cause of another.
-  const { status = (Object((error as Error).cause) as Answered).status } = error as Answered;
+  const { status } = answerIn(error);
   return status === undefined || status === 401 || status === 403;
 }
 

@@ -3,6 +3,7 @@ import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 import type { SchemaRules } from "../schema/schema-rules.ts";
 import { explainFailure } from "../target/open-cluster.ts";
+import { notAuthorized } from "../target/remedies.ts";
 import { adminUrlOf, resolveTarget, type Target } from "../target/target.ts";
 import type { TargetOptions } from "../target/target-options.ts";
 import { shownUrl } from "../target/urls.ts";
@@ -12,7 +13,7 @@ import { formatJson } from "../terminal/json.ts";
 import { Progress } from "../terminal/progress.ts";
 import { shownTopic } from "../terminal/shell-word.ts";
 import { counted, formatBytes } from "../terminal/units.ts";
-import { carryOut, type Failure, isLasting } from "./carry-out.ts";
+import { answerIn, carryOut, type Failure, isLasting } from "./carry-out.ts";
 import { planOf } from "./plan.ts";
 import { planLines, stepText } from "./plan-text.ts";
 import { needsConfirmation, type Plan, type PlannedCluster, plannedCluster, type Step } from "./steps.ts";
@@ -29,7 +30,7 @@ export interface ApplyOptions extends TargetOptions {
 const PASSES_MAX = 4;
 const PAUSE_MS = 250;
 
-/** The end of a run. The plan is the first one, or what remains after a failure. */
+/** The end of a run. The plan is the first one, or the last one after a failure. */
 interface Outcome extends Plan {
   readonly status: "up-to-date" | "differs" | "conflict" | "unconfirmed" | "applied" | "failed";
   /** The last lines of the output. */
@@ -69,6 +70,8 @@ export async function runApply(
 
 /** Returns the line for an expected error. Throws any other. */
 function explained(target: Target, error: unknown): string {
+  const { code, reason = "" } = answerIn(error);
+  if (code === "AuthorizationError") return notAuthorized(target, reason, "Use a role that administers the tenant");
   const explanation = explainFailure(target, error);
   if (explanation === undefined) throw error;
   return explanation;
@@ -125,7 +128,10 @@ class Run {
     const confirmed = new Set(first.steps.filter(needsConfirmation).map(keyOf));
     let plan = first;
     const failed = (...lines: string[]): Outcome => {
-      const summary = [...lines, "The cluster may have a part of the changes. The next run completes them."];
+      const summary = [
+        ...lines,
+        "The cluster may have a part of the changes. Once the cause is gone, the next run completes them.",
+      ];
       return { ...plan, status: "failed", summary };
     };
     for (let pass = 1; ; pass++) {

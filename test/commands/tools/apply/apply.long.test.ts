@@ -45,7 +45,7 @@ it("completes a run that was interrupted after any step", async () => {
   for (let count = 1; count < whole.writes.length; count++) {
     const module = write(newNamespace(), SERVICE);
     const cut = await startRelay(cluster.adminUrl, (_, index) => (index < count ? undefined : 403));
-    expect(await applied(1, cut, module)).toContain("The next run completes them");
+    expect(await applied(1, cut, module)).toContain("the next run completes them");
     expect(await applied(0, site, module)).toContain(`Made ${whole.writes.length - count} change`);
   }
 });

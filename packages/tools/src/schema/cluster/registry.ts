@@ -37,6 +37,7 @@ interface TopicStats {
 
 /** A request that the cluster has rejected. */
 class Rejection extends UsageError {
+  readonly code: AdminError["code"];
   readonly status: number;
   readonly reason: string;
   /** Whether the cause is an incompatible schema. Pulsar answers a compatibility test with the status 500 then. */
@@ -47,6 +48,7 @@ class Rejection extends UsageError {
     const short = shortReason(reason);
     const rejection = line(target, `The cluster rejects the request with status ${status}: ${short}`);
     super(code === "AdminRequestFailed" ? rejection : explainFailure(target, error));
+    this.code = code;
     this.status = status;
     this.reason = short;
     this.isIncompatible = status === 409 || (status === 500 && INCOMPATIBLE.test(reason));
