@@ -233,6 +233,8 @@ module.exports = {
   ],
   options: {
     doNotFollow: { path: ["node_modules", "/gen/"] },
+    // These projects install their own packages.
+    exclude: "^test/packaging/hosts/projects/",
     tsPreCompilationDeps: true,
     tsConfig: { fileName: "tsconfig.json" },
     enhancedResolveOptions: { exportsFields: ["exports"], conditionNames: ["source", "import", "node", "default"] },

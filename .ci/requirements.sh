@@ -18,9 +18,12 @@ missing_packages() {
   [ -x "$(pg_config --bindir 2>/dev/null)/initdb" ] || echo postgresql
   [ -x "${PGBOUNCER:-/usr/sbin/pgbouncer}" ] || echo pgbouncer
   [ -x "${NGINX:-/usr/sbin/nginx}" ] || echo nginx
+  has WebKitWebDriver || echo webkit2gtk-driver
+  has xvfb-run || echo xvfb
+  has ps || echo procps
   has go || echo golang-go
   has script || echo bsdutils
-  for program in g++ zsh; do has $program || echo $program; done
+  for program in buildah debootstrap g++ xauth zsh; do PATH=$PATH:/usr/sbin has $program || echo $program; done
 }
 
 can_become_root() {

@@ -425,6 +425,17 @@ export const SUITES: readonly Suite[] = [
     fullRun: { installations: WHOLE, ...NEWER_NODES },
   },
   {
+    name: "hosts",
+    checks:
+      "Production builds of frameworks and bundlers run, and so do the pages in Firefox and WebKit, and the image.",
+    command: project("packaging/hosts/*"),
+    minutes: 10,
+    needs: "Linux, micromamba, Firefox, WebKitGTK's driver, Xvfb; for the image root, buildah and debootstrap",
+    example: "-t Nuxt",
+    after: { "exports, dependencies and the build": WHOLE, "the console and the gateway": ["-t playground"] },
+    fullRun: { installations: WHOLE },
+  },
+  {
     name: "examples",
     checks: "The projects in examples/ pass with the packages as they ship.",
     command: project("packaging/examples/*"),

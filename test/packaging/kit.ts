@@ -53,6 +53,17 @@ export async function tool(specifier: string, program: string): Promise<string> 
   return join(folder, "node_modules", ".bin", program);
 }
 
+/** Installs packages of conda-forge, and returns the folder of their programs. */
+export async function fromCondaForge(...specifiers: string[]): Promise<string> {
+  const folder = newProject();
+  await outputOf(
+    "micromamba",
+    ["create", "-qy", "-p", join(folder, "conda"), "-c", "conda-forge", ...specifiers],
+    folder,
+  );
+  return join(folder, "conda", "bin");
+}
+
 /** Runs a short command and returns its standard output. */
 export function run(command: string, args: readonly string[], cwd: string): string {
   return execFileSync(command, args, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });

@@ -5,6 +5,8 @@ import { outputOf } from "../support/process.ts";
 import { runsAll } from "../support/suite-options.ts";
 import { project, tarballs } from "./kit.ts";
 
+const FLAGS = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
+
 interface Locked {
   readonly version?: string;
   /** Set for the packages of this repository. */
@@ -31,20 +33,23 @@ const versionOf = ([path, { version }]: [string, Locked]): string => `${nameOf(p
 export async function installProject(libraries: readonly string[]): Promise<void> {
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), '{ "name": "empty", "private": true, "type": "module" }');
-  const flags = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
-  if (runsAll) return void (await outputOf("npm", ["install", ...flags, ...tarballs(), ...libraries], project));
+  if (runsAll) return void (await outputOf("npm", ["install", ...FLAGS, ...tarballs(), ...libraries], project));
 
   // npm keeps the versions of a lock file where they fit, and drops the entries that it does not need.
-  const locked = librariesIn(root);
-  const packages = Object.fromEntries(locked.filter(([path]) => path.startsWith("node_modules/")));
+  const packages = Object.fromEntries(librariesIn(root).filter(([path]) => path.startsWith("node_modules/")));
   writeFileSync(join(project, "package-lock.json"), JSON.stringify({ lockfileVersion: 3, packages }));
   const exact = libraries.map((library) => {
     const path = `node_modules/${library.replace(/(?<=.)@.*/, "")}`;
     return versionOf([path, packages[path] ?? {}]);
   });
-  await outputOf("npm", ["install", ...flags, "--prefer-offline", ...tarballs(), ...exact], project);
-  const known = new Set(locked.map(versionOf));
-  const others = librariesIn(project)
+  await installLocked(project, [...tarballs(), ...exact], root);
+}
+
+/** Runs `npm install` with scripts disabled. Rejects if that installs a library that the lock file of `owner` lacks. */
+export async function installLocked(folder: string, args: readonly string[], owner: string = folder): Promise<void> {
+  const known = new Set(librariesIn(owner).map(versionOf));
+  await outputOf("npm", ["install", ...FLAGS, "--prefer-offline", ...args], folder);
+  const others = librariesIn(folder)
     .map(versionOf)
     .filter((version) => !version.startsWith("@pulsewire/") && !known.has(version));
   if (others.length > 0) throw new Error(`npm has installed ${others.join(", ")}, which package-lock.json lacks`);

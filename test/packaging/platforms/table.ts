@@ -3,9 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import { root } from "../../support/bundle.ts";
-import { outputOf } from "../../support/process.ts";
 import { runsAll } from "../../support/suite-options.ts";
-import { newProject, tool } from "../kit.ts";
+import { fromCondaForge, tool } from "../kit.ts";
 import { buildCases, chromium, firefox, inPage, inProcess, inWorkerd } from "./runners.ts";
 import type { Results } from "./scene.ts";
 
@@ -32,12 +31,6 @@ function expectColumn(name: string, results: Results, exceptions: Results = {}):
   expect(results).toEqual(Object.fromEntries(expected));
 }
 
-async function nodeFromCondaForge(specifier: string): Promise<string> {
-  const prefix = join(newProject(), "node");
-  await outputOf("micromamba", ["create", "-qy", "-p", prefix, "-c", "conda-forge", specifier], root);
-  return join(prefix, "bin", "node");
-}
-
 export function testPlatforms(): void {
   beforeAll(buildCases);
   it("the running Node", async () => expectColumn("Node", await inProcess(process.execPath)));
@@ -60,5 +53,7 @@ export function testPlatforms(): void {
   it.each([
     ["Node 20", "nodejs=20"],
     ["the newest Node", "nodejs"],
-  ])("%s", async (_, specifier) => expectColumn("Node", await inProcess(await nodeFromCondaForge(specifier))));
+  ])("%s", async (_, specifier) =>
+    expectColumn("Node", await inProcess(join(await fromCondaForge(specifier), "node"))),
+  );
 }

@@ -1,0 +1,3 @@
+import { trips } from "../../trip.js";
+
+export default defineEventHandler(trips);
