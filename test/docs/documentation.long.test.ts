@@ -21,7 +21,7 @@ function blocksOf(page: string): string[] {
 function moduleOf(blocks: readonly string[]): string {
   const lines = blocks.join("\n").split("\n");
   const imports = lines.filter((line) => line.startsWith("import "));
-  const body = lines.filter((line) => !line.startsWith("import "));
+  const body = lines.filter((line) => !line.startsWith("import ")).map((line) => line.replace(/^export /, ""));
   return `${[...new Set(imports)].join("\n")}\nexport async function run(serviceUrl, adminUrl, signals) {\n${body.join("\n")}\n}\n`;
 }
 

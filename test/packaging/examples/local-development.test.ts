@@ -167,7 +167,7 @@ it.runIf(runsAll)("examples/shop survives edits of its worker and schema, a rest
   await expect.poll(() => page.getByRole("alert").textContent(), PATIENT).toContain("customer");
   const refusal = await project.prints(/^(?=.*To delete all data)(?=.*Node\.js v).*/s);
   expect(refusal).toMatch(/Schema refused on orders.*\n.*customer/);
-  for (const command of new Set(refusal.match(/npx --no-install pulsewire topics delete .*/g)))
+  for (const command of new Set(refusal.match(/npx --no-install pulsewire (topics delete|apply) .*/g)))
     await project.run(command);
   await reloading("src/topics.ts", "customer: z.string()", "customer: z.string() ");
   await project.prints(/Billing is running/);

@@ -58,6 +58,11 @@ describe("an error report", () => {
     expect(text(endless())).toContain("at huge");
   });
 
+  it("joins the lines of JSON in a message, as that of a ZodError", () => {
+    const error = new Error(JSON.stringify([{ path: ["items", 0] }], null, 2));
+    expect(new ErrorReport(error, undefined).headline).toBe('Error: [ { "path": [ "items", 0 ] } ]');
+  });
+
   it("keeps forged lines, frames and terminal escapes in the first line", () => {
     const [first, ...rest] = text(new Error("a\nINFO forged\n    at forged (x:1:1)\x1b[2J\u2028")).split("\n");
     expect(first).toBe("Error: a\\u000aINFO forged\\u000a    at forged (x:1:1)\\u001b[2J ");

@@ -1,4 +1,4 @@
-import { isBytes, logText, withoutCredentials } from "@pulsewire/runtime";
+import { isBytes, logText, withJoinedJson, withoutCredentials } from "@pulsewire/runtime";
 import { textOf } from "../errors/errors.ts";
 import type { Redaction } from "./client-logger.ts";
 import { MessageValues, payloadText, type Quotable, valuesOfCall } from "./message-values.ts";
@@ -59,7 +59,7 @@ export class ErrorReport {
       const rest = headline.slice(name.length);
       const shown = redaction?.state === "off" ? rest : withoutPayload(rest, payload, values);
       if (redaction?.state === "unused" && shown !== withoutCredentials(rest)) redaction.state = "used";
-      const text = logText(name + shown, LENGTH_MAX.text);
+      const text = logText(name + withJoinedJson(shown), LENGTH_MAX.text);
       this.#parts.push({ relation, text, frames: framesOf(value, relation ? FRAMES_MAX.cause : FRAMES_MAX.own) });
       // Such an error repeats the text of its cause, which can quote the payload.
       if (/^Schema(De|En)coding$/.test(textField(value, "code"))) return;

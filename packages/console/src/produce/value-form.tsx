@@ -44,6 +44,17 @@ function Scalar({ type, isAvro, label, value, onChange }: ValueFormProps): React
   const isNumber = !isLogical && /^(int|long|float|double)$/.test(kind);
   // A date or a time can also be its raw number.
   const isRaw = (text: string): boolean => isLogical && kind === "int" && /^(0|-?[1-9]\d*)$/.test(text);
+  // An `input` drops line breaks. The control stays the same while it is edited.
+  const [hasLines] = useState(typeof value === "string" && /[\r\n]/.test(value));
+  if (hasLines) {
+    return (
+      <Labelled label={label} hint={fieldHint(type, isAvro)}>
+        {(control) => (
+          <textarea {...control} value={String(value ?? "")} onChange={({ target }) => onChange(target.value)} />
+        )}
+      </Labelled>
+    );
+  }
   return (
     <Labelled label={label} hint={fieldHint(type, isAvro)}>
       {(control) => (

@@ -35,6 +35,11 @@ export function logText(text: string, lengthMax = 16_000): string {
   return safe.length > lengthMax ? `${safe.slice(0, lengthMax).replace(/\p{Surrogate}$/u, "")}…` : safe;
 }
 
+/** Joins the lines of indented JSON, such as the message of a `ZodError`, whose breaks a log would escape. */
+export function withJoinedJson(text: string): string {
+  return text.replace(/\n *(?=["[\]{}]|-?\d+,?$)/gm, " ");
+}
+
 /** Returns a text without its numbers and ids, which often differ for the same cause. */
 export function withoutIds(text: string): string {
   return text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "" : word));

@@ -55,8 +55,10 @@ export async function missingPartOf(
 ): Promise<MissingError["missing"] | undefined> {
   if (await exists(admin.topics.listPartitioned(namespace))) return undefined;
   const error = await missingNamespace(admin, namespace);
-  if (error instanceof MissingError) return error.missing;
-  throw error;
+  if (!(error instanceof MissingError)) throw error;
+  // Without the right to this list, a missing tenant looks like a missing namespace.
+  if (error.missing === "namespace") await admin.namespaces.list(namespace.slice(0, namespace.indexOf("/")));
+  return error.missing;
 }
 
 /** Resolves with the value that a topic has itself. Older brokers answer 404 while a partition is missing. */

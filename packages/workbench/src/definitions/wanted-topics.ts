@@ -98,7 +98,10 @@ export function wantedTopics(sources: readonly DefinitionSource[]): WantedTopic[
 
 function requireDefinitions({ module, exports }: DefinitionSource): void {
   const isEmpty = (value: unknown): boolean => Object.values(definitionsIn(value)).every(({ size }) => size === 0);
-  const index = Array.isArray(exports) ? exports.findIndex(isEmpty) : -1;
+  // A copy of a subscription has lost its mark, but still contains its topic.
+  const isCopy = (value: object): boolean =>
+    typeof Reflect.get(value, "subscription") === "string" && !("kind" in value);
+  const index = Array.isArray(exports) ? exports.findIndex((item) => isEmpty(item) || isCopy(item)) : -1;
   if (index >= 0) {
     const given = describe((exports as unknown[])[index]);
     throw new UsageError(`item ${index} in ${module} is ${given}, not a result of defineTopic or defineSubscription`);

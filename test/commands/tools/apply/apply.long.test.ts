@@ -110,6 +110,15 @@ it.each([401, 403, 404, 200])("cannot tell the differences if every answer has t
   await applied(1, other, module);
 });
 
+it("cannot tell whether a tenant exists if the role may not list its namespaces", async () => {
+  const statusOf = (url) => (url === "/admin/v2/namespaces/shop" ? 401 : 404);
+  const server = createServer(({ url }, response) => response.writeHead(statusOf(url)).end('{"reason":"no"}'));
+  onTestFinished(() => void server.close().closeAllConnections());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const other = { flags: ["--admin-url", `http://127.0.0.1:${server.address().port}`] };
+  expect(await applied(2, other, write("shop/eu", SERVICE), "--dry-run")).not.toContain("create the namespace");
+});
+
 it("only warns if topics with different schemas share a dead-letter topic", async () => {
   const namespace = newNamespace();
   const module = (name, schema) =>

@@ -2,7 +2,14 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { defineSubscription, defineTopic, jsonSchema, keyValueSchema, stringSchema } from "@pulsewire/client";
+import {
+  defineSubscription,
+  defineTopic,
+  jsonSchema,
+  keyValueSchema,
+  PulsarClient,
+  stringSchema,
+} from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { explore, startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
@@ -80,6 +87,7 @@ describe("the option topics", () => {
     [null, "the option topics must be an imported module or a list of definitions"],
     ["src/topics.ts", "the option topics must be an imported module or a list of definitions"],
     [[orders, "orders"], "item 1 in the option topics"],
+    [[orders, { ...billing, type: "Shared" }], "item 1 in the option topics"],
     [{ bad: defineTopic("t", { setup: { partitons: 2 } }) }, /^bad in the option topics: .*partitons/],
   ])("rejects %o", async (topics, text) => {
     await expect(startTestCluster({ topics })).rejects.toThrow(text);
@@ -118,6 +126,23 @@ describe("dev --topics", () => {
       await applied(0, site, "--check", path);
       expect(noticeIn(await dev.stop())).toEqual([]);
     }
+  });
+
+  it("prints the commands that start a topic afresh with its setup", async () => {
+    const { dev, admin, site } = await start(project(), "--topics", moduleWith(NS, SERVICE));
+    await using client = new PulsarClient(site.clientOptions);
+    await expect(client.createProducer({ topic: `${NS}/orders`, schema: stringSchema() })).rejects.toThrow(
+      "Incompatible",
+    );
+    const commands = (await dev.printed(/afresh.*\n((.*npx .*\n)+) +To delete all/)).match(/(?<=pulsewire ).*/g);
+    expect(commands.map((command) => command.split(" ")[0])).toEqual(["topics", "topics", "topics", "apply"]);
+    for (const command of commands) expect((await runCli(...command.split(" ")))[0], command).toBe(0);
+    expect(await admin.topics.partitions(`${NS}/orders`)).toBe(2);
+  });
+
+  it("asks for the flag before each module", async () => {
+    const { output } = await startDev(project(), "--topics", "a.ts", "b.ts", "--", "node").ended;
+    expect(output).toBe("Repeat --topics for each module: --topics b.ts\n");
   });
 
   it("runs despite a stored topic that differs, and names the way out", async () => {

@@ -115,14 +115,15 @@ it("corrects a letter in chunks, and one whose topic has rejected its schema", a
     ...{ chunkingEnabled: true, chunkMaxMessageSize: 1000 },
   });
   const properties = { ...ORIGIN, REAL_SCHEMA: `0@${ORIGIN.REAL_TOPIC}` };
-  const id = await letters.send({ data: schema.encode({ fruit: "durians".repeat(500) }), properties });
+  const id = await letters.send({ data: schema.encode({ fruit: "duria\ns".repeat(500) }), properties });
   await view.open("topic/messages?topic=attic-dlq");
   await view.page.locator(".whole-row").click();
   expect([id.entryId, view.page.url()]).toEqual([3, expect.stringContaining(`message=${id}`)]);
   await edit();
-  await view.page.getByLabel("fruit").fill("apples");
+  expect(await view.page.getByLabel("fruit").inputValue()).toBe("duria\ns".repeat(500));
+  await view.page.getByLabel("fruit").fill("red\napples");
   await button("Send message").click();
-  expect({ ...(await worker.receive(30_000)).value }).toEqual({ fruit: "apples" });
+  expect({ ...(await worker.receive(30_000)).value }).toEqual({ fruit: "red\napples" });
 });
 
 it("keeps a letter open if its correction fails, and warns of another namespace", async () => {

@@ -58,7 +58,7 @@ export const dev: ServingCommand = {
       async afterFailure(error, options) {
         if (await isCuredByReset(error, options, call)) log.fatal(RESET_ADVICE);
       },
-      foreground: (clusters) => devForeground(clusters, { command, json, addsRetention, notice, clock, log }),
+      foreground: (clusters) => devForeground(clusters, { command, modules, json, addsRetention, notice, clock, log }),
     });
   },
 };

@@ -1,6 +1,7 @@
 import type { TopicName } from "@pulsewire/protocol";
 import { LETTER } from "@pulsewire/protocol/letters";
 import { withoutPartition } from "@pulsewire/protocol/topic-name";
+import { withJoinedJson } from "@pulsewire/runtime";
 import { shownTopic } from "@pulsewire/tools/terminal/shell-word";
 import { shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
 import type { Rule } from "../../pitfalls/rules/rule.ts";
@@ -60,7 +61,9 @@ function headline(topic: TopicName, properties: Readonly<Record<string, string>>
   const { [LETTER.topic]: origin, [LETTER.subscription]: subscription } = properties;
   const from = origin === undefined ? "" : `, from ${shownTopic(withoutPartition(origin))}`;
   const by = subscription === undefined ? "" : `, subscription ${quoted(subscription)}`;
-  const reason = shortErrorOf({ properties }) ?? properties.EXCEPTION ?? (isOurs ? NO_REASON.ours : NO_REASON.others);
+  const reason = withJoinedJson(
+    shortErrorOf({ properties }) ?? properties.EXCEPTION ?? (isOurs ? NO_REASON.ours : NO_REASON.others),
+  );
   const short = reason.length > REASON_LENGTH_MAX ? `${reason.slice(0, REASON_LENGTH_MAX)}…` : reason;
   return `Dead letter in ${shownTopic(topic.partitionedTopicName)}${from}${by}: ${short}`;
 }

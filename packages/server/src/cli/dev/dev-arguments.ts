@@ -67,6 +67,9 @@ export function devArguments(given: readonly string[], env: NodeJS.ProcessEnv): 
   const parser = devParser().parse(own, { from: "user" });
   const [stray] = parser.args;
   if (stray === "reset") throw new UsageError("To delete the data, write: pulsewire dev --reset");
+  if (stray !== undefined && command.length > 0 && own.at(-parser.args.length - 2) === "--topics") {
+    throw new UsageError(printable(`Repeat --topics for each module: --topics ${stray}`));
+  }
   if (stray !== undefined) {
     const line = [
       "pulsewire dev",

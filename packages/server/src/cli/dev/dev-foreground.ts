@@ -17,6 +17,8 @@ export const RESET_ADVICE = "To delete all data and begin again, start pulsewire
 export interface DevForegroundOptions {
   /** The program and its arguments. Empty to run only the clusters. */
   readonly command: readonly string[];
+  /** The modules of `--topics`. */
+  readonly modules: readonly string[];
   readonly json: boolean;
   /** Whether `dev` has added to the default retention, so that production lacks it. */
   readonly addsRetention: boolean;
@@ -28,10 +30,10 @@ export interface DevForegroundOptions {
 
 /** Prints the URLs, and runs the command with those of the first cluster. Without a command, waits for a signal. */
 export function devForeground(clusters: readonly RunningCluster[], options: DevForegroundOptions): Foreground {
-  const { command, json, addsRetention, notice, clock, log } = options;
+  const { command, modules, json, addsRetention, notice, clock, log } = options;
   const notices = new Notices(clock, log.pitfall);
   for (const cluster of clusters) {
-    notices.follow(cluster);
+    notices.follow(cluster, cluster === clusters[0] ? modules : []);
     if (cluster.pitfallWatch !== undefined) cluster.pitfallWatch.trustsDefaultRetention = !addsRetention;
   }
   const stopped = deferred<number>();

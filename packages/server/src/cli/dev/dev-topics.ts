@@ -2,10 +2,10 @@ import type { ServerRuntime } from "@pulsewire/runtime";
 import { differencesOf } from "@pulsewire/tools/apply/differences";
 import { loadWanted } from "@pulsewire/tools/apply/wanted-modules";
 import { printable } from "@pulsewire/tools/printable";
-import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import * as rules from "../schema-rules.ts";
 import { RESET_ADVICE } from "./dev-foreground.ts";
+import { applyCommand } from "./refusal-text.ts";
 
 /** The modules of `dev --topics`. Their processes run until this is disposed. */
 export interface DevTopics extends AsyncDisposable {
@@ -21,7 +21,7 @@ export async function loadDevTopics(modules: readonly string[], runtime: ServerR
       const { adminUrl } = cluster;
       const stored = await cluster.seedAll(paths, { skipExisting: true }, wanted.topics);
       if (!wanted.topics.some(({ name }) => stored.includes(name))) return undefined;
-      const command = `pulsewire apply ${modules.map((module) => shellQuoted(module)).join(" ")} --admin-url ${adminUrl}`;
+      const command = applyCommand(modules, adminUrl);
       const found = await differencesOf(wanted, adminUrl, runtime, rules);
       if (typeof found === "string") return `Cannot compare the stored topics with their definitions. ${found}`;
       const { changes, conflicts } = found;

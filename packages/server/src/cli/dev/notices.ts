@@ -24,10 +24,10 @@ export class Notices {
     );
   }
 
-  /** Starts to observe a cluster that watches for pitfalls. */
-  follow(cluster: RunningCluster): void {
+  /** Starts to observe a cluster that watches for pitfalls. `modules` have its definitions. */
+  follow(cluster: RunningCluster, modules: readonly string[]): void {
     const letterTopics = new LetterTopics(cluster.admin.resources);
-    const refusals = new RefusalNotices({ cluster, letterTopics, clock: this.#clock, print: this.#print });
+    const refusals = new RefusalNotices({ cluster, letterTopics, modules, clock: this.#clock, print: this.#print });
     cluster.pitfallWatch?.addRule(({ sampler }) =>
       deadLetterNotices({ sampler, letterTopics, adminUrl: cluster.adminUrl, print: this.#print }),
     );

@@ -20,6 +20,8 @@ interface Refused {
 export interface RefusalNoticeOptions {
   readonly cluster: RunningCluster;
   readonly letterTopics: LetterTopics;
+  /** The modules of `--topics`. */
+  readonly modules: readonly string[];
   readonly clock: Clock;
   readonly print: PrintNotice;
 }
@@ -60,7 +62,7 @@ export class RefusalNotices implements Rule {
   }
 
   async #print(all: readonly Refused[], isClosing: boolean): Promise<void> {
-    const { cluster, letterTopics, print } = this.#options;
+    const { cluster, letterTopics, modules, print } = this.#options;
     const { resources, settings } = cluster.admin;
     const related = await Promise.all(all.map(({ offer }) => letterTopics.of(offer.topic)));
     for (const [i, { offer, refusal }] of all.entries()) {
@@ -72,7 +74,17 @@ export class RefusalNotices implements Rule {
       const topics = [name, ...(related[i] ?? [])];
       print(
         `schema ${name}`,
-        refusalText({ offer, refusal, versions, strategy, settings, topics, adminUrl: cluster.adminUrl, isClosing }),
+        refusalText({
+          offer,
+          refusal,
+          versions,
+          strategy,
+          settings,
+          topics,
+          adminUrl: cluster.adminUrl,
+          modules,
+          isClosing,
+        }),
       );
     }
   }

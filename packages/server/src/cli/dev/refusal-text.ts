@@ -24,6 +24,8 @@ export interface RefusalFacts {
   /** The full names of the topic, and of its retry and dead-letter topics. */
   readonly topics: readonly string[];
   readonly adminUrl: string;
+  /** The modules of `--topics`. */
+  readonly modules: readonly string[];
   /** Whether the cluster is about to close, usually because the refusal has ended the command. */
   readonly isClosing: boolean;
 }
@@ -70,7 +72,7 @@ function ruleOf(strategy: SchemaCompatibilityStrategy): string {
     .replace(/, (?!.*, )/, ", and ");
 }
 
-function afresh({ topics, adminUrl, isClosing }: RefusalFacts): string[] {
+function afresh({ topics, adminUrl, modules, isClosing }: RefusalFacts): string[] {
   // Without the URL, a command would use the user's current context, which can be production.
   const commands = topics.map(
     (name) => `  ${CLI} topics delete ${topicArgument(name)} --force --yes --admin-url ${shellQuoted(adminUrl)}`,
@@ -80,8 +82,15 @@ function afresh({ topics, adminUrl, isClosing }: RefusalFacts): string[] {
       ? "To start this topic afresh, run pulsewire dev without a command, stop the topic's old consumers, and delete it with its messages:"
       : "To start this topic afresh, stop its old consumers, delete it with its messages, and restart the refused client:",
     ...commands,
+    // Otherwise a client would create the topic first, without its partitions and policies.
+    ...(modules.length === 0 ? [] : [`  ${applyCommand(modules, adminUrl)}`]),
     "To delete all data instead, start pulsewire dev with --reset.",
   ];
+}
+
+/** Returns the command that sets up the cluster of `dev` for its modules. */
+export function applyCommand(modules: readonly string[], adminUrl: string): string {
+  return `${CLI} apply ${modules.map(shellQuoted).join(" ")} --admin-url ${shellQuoted(adminUrl)}`;
 }
 
 /** Returns the shortest name of a topic that a command does not read as an option. */
