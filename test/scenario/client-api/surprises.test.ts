@@ -1,4 +1,4 @@
-import { defineTopic, jsonSchema, stringSchema } from "@pulsewire/client";
+import { controlledClusterFailover, defineTopic, jsonSchema, stringSchema } from "@pulsewire/client";
 import { simulate } from "@pulsewire/server/testing";
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
@@ -168,6 +168,7 @@ describe("a text that a payload keeps despite its transform", () => {
       { card: CARD, name: " A" },
       [],
     ],
+    ["a shorter list", z.array(z.string()).transform((all) => new Set(all)), ["b", "b", "a"], []],
     ["a number", z.object({ count: z.string().transform(Number) }), { count: "3" }, []],
     ["a default", z.object({ id: z.string().default(() => crypto.randomUUID()) }), {}, []],
   ])("is reported once, without a value: %s", async (_, validator, value, fields) => {
@@ -190,14 +191,15 @@ describe("a text that a payload keeps despite its transform", () => {
     }
   });
 
-  it("calls no getter of a transform's result", async () => {
-    class Card {
-      get card() {
-        throw new Error("read");
-      }
-    }
+  const fail = () => {
+    throw new Error("read");
+  };
+  it.each([
+    ["a getter", (value) => Object.defineProperty({ ...value }, "card", { get: fail })],
+    ["a proxy", (value) => new Proxy(value, { get: (target, name) => (name === "card" ? target.card : undefined) })],
+  ])("does not fail a send whose transform returns %s", async (_, transform) => {
     await using s = await startLogged();
-    const schema = jsonSchema(z.object({ card: z.string() }).transform(() => new Card()));
+    const schema = jsonSchema(z.object({ card: z.string() }).transform(transform));
     await s.client.send(defineTopic("a", { schema }), { card: CARD });
     expect(s.lines).toEqual([]);
   });
@@ -236,6 +238,11 @@ describe("a property whose value is undefined", () => {
     const { publishers, subscriptions } = await s.t.admin.topics.stats("t");
     const all = [publishers[0].metadata, subscriptions.s.consumers[0].metadata, subscriptions.s.subscriptionProperties];
     expect(all).toStrictEqual(Array(3).fill({ tenant: "north" }));
+  });
+
+  it("is still an error among the headers of a failover", () => {
+    const options = { defaultServiceUrl: "pulsar://a", urlProvider: "http://b", headers: { authorization: undefined } };
+    expect(() => controlledClusterFailover(options)).toThrow("headers.authorization must be a string");
   });
 
   it("is the only value besides a string that is accepted", async () => {

@@ -199,6 +199,20 @@ describe("OAuth 2.0 authentication", () => {
     expect(fetch.mock.lastCall[0].redirect).toBe("manual");
   });
 
+  it("hides the secret in each form that it has sent, if the issuer quotes the request", async () => {
+    const { runtime, url } = await startIssuer();
+    const original = runtime.network.fetch.bind(runtime.network);
+    vi.spyOn(runtime.network, "fetch").mockImplementation(async (request, options) => {
+      if (request.method === "GET") return original(request, options);
+      const error = `${request.headers.get("authorization")} ${await request.text()}`;
+      return Response.json({ error }, { status: 400 });
+    });
+    const options = { issuerUrl: url, credentials: { client_id: "me", client_secret: "Ab+cd/ef= ~SECRET" } };
+    await expect(oauth2Authentication(options).authData(undefined, runtime)).rejects.toThrow(
+      /client_secret=\*\*\*; .*Basic \*\*\* /,
+    );
+  });
+
   it("sends an empty secret if it has no certificate", async () => {
     const { runtime, forms, url } = await startIssuer();
     const options = { issuerUrl: url, credentials: { client_id: "me", client_secret: "" } };

@@ -248,7 +248,7 @@ class TokenIssuer {
       throw failed(`the token_endpoint ${endpoint} does not use TLS, so the secret was not sent`);
     }
     const post = async (usesBasic: boolean): Promise<Record<string, unknown>> => {
-      const answer = await this.#json(runtime, this.#request(endpoint, client, usesBasic), client.client_secret);
+      const answer = await this.#json(runtime, this.#request(endpoint, client, usesBasic), secretFormsOf(client));
       this.#usesBasic = usesBasic;
       return answer;
     };
@@ -269,8 +269,7 @@ class TokenIssuer {
     if (!usesBasic && client_secret !== undefined) body.set("client_secret", client_secret);
     if (audience !== undefined) body.set("audience", audience);
     if (scope !== undefined) body.set("scope", scope);
-    const pair = [client_id, client_secret ?? ""].map(encodeURIComponent).join(":");
-    const headers = usesBasic ? { authorization: `Basic ${btoa(pair)}` } : {};
+    const headers = usesBasic ? { authorization: `Basic ${basicOf(client_id, client_secret ?? "")}` } : {};
     // The secret must follow no redirect, and workerd does not support the mode "error".
     return new Request(endpoint, { method: "POST", headers, body, redirect: "manual" });
   }
@@ -286,7 +285,11 @@ class TokenIssuer {
     return given ? get(given) : orElse(get(OPENID_PATH), () => get("/.well-known/oauth-authorization-server"));
   }
 
-  async #json(runtime: ClientRuntime, request: Request, secret = ""): Promise<Record<string, unknown>> {
+  async #json(
+    runtime: ClientRuntime,
+    request: Request,
+    secrets: readonly string[] = [],
+  ): Promise<Record<string, unknown>> {
     const { timeoutMs = 10_000 } = this.#options;
     const tls = this.#tls;
     const { url } = request;
@@ -307,11 +310,21 @@ class TokenIssuer {
     if (response.ok && body !== undefined) return body;
     const why = String(body?.error_description ?? body?.error ?? `status ${response.status}`);
     throw failed(
-      `${url}${REJECTED}${secret.length < SECRET_LENGTH_MIN ? why : why.replaceAll(secret, "***")}`,
+      `${url}${REJECTED}${secrets.reduce((text, secret) => text.replaceAll(secret, "***"), why)}`,
       undefined,
       response.status >= 500 || response.status === 429,
     );
   }
+}
+
+function basicOf(id: string, secret: string): string {
+  return btoa([id, secret].map(encodeURIComponent).join(":"));
+}
+
+/** Returns the texts in which an issuer's error can quote the secret. */
+function secretFormsOf({ client_id: id, client_secret: secret = "" }: Client): string[] {
+  const inBody = String(new URLSearchParams({ "": secret })).slice(1);
+  return secret.length < SECRET_LENGTH_MIN ? [] : [basicOf(id, secret), inBody, secret];
 }
 
 /** Returns whether a request has ended because its client was closed, which says nothing about the issuer. */

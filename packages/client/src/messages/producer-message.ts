@@ -208,8 +208,7 @@ function checkProperties(properties: Readonly<Record<string, string>>): void {
     throw new InvalidConfigurationError("properties must be an object with strings as values");
   }
   for (const name in properties) {
-    // `copyOfMessage` leaves out a value that is `undefined`.
-    if (typeof properties[name] !== "string" && properties[name] !== undefined)
+    if (typeof properties[name] !== "string")
       throw new InvalidConfigurationError(`properties.${name} must be a string`);
   }
 }

@@ -78,19 +78,23 @@ export function optionalFunction<T>(name: string, value: T | undefined): T | und
 }
 
 /**
- * Returns an object with strings as values, such as properties, without those that are `undefined`. Throws
- * `InvalidConfigurationError` for any other value.
+ * Returns an object with strings as values, such as headers. Throws `InvalidConfigurationError` for any other value.
  */
 export function textRecord(name: string, value: unknown): Readonly<Record<string, string>> | undefined {
   if (value === undefined) return undefined;
   checkObject(value, `${name} must be an object with strings as values`);
-  const record = definedEntriesOf(value);
+  const record = recordOf(value);
   for (const [key, entry] of Object.entries(record)) {
     if (typeof entry !== "string") {
       throw new InvalidConfigurationError(`${name}.${key} must be a string, not ${describe(entry)}`);
     }
   }
   return record as Readonly<Record<string, string>>;
+}
+
+/** Same as `textRecord`, but leaves out the values that are `undefined`. */
+export function propertyRecord(name: string, value: unknown): Readonly<Record<string, string>> | undefined {
+  return textRecord(name, isPlainObject(value) ? definedEntriesOf(value as object) : value);
 }
 
 /** A call whose options are easily given to another one. */

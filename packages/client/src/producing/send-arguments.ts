@@ -113,7 +113,7 @@ function withOptions(message: Message, options: SendOptions, warnings: Warnings)
       const own: unknown = Reflect.get(message, name);
       const isTaken = name === "value" || name === "data" || (own !== undefined && own !== option);
       if (isTaken) throw new InvalidConfigurationError("the first argument has one");
-      checkMessage({ data: "", [name]: option });
+      checkMessage(copyOfMessage({ data: "", [name]: option }));
       Reflect.set(message, name, option);
     } catch (error) {
       warnings.once(`${CALL} ignores the option ${name}: ${reasonOf(error)}`, `${CALL} ${name}`);

@@ -172,13 +172,17 @@ function Badge({ topic }: { topic: ListedTopic }): ReactNode {
   const { data } = useTopic(topic, 5000);
   const { data: open, error } = useLetterCount(topic, data?.partitions);
   if (data === undefined || (open === undefined && error === null && isLetterTopic(topic))) return null;
+  const hasLetters = open?.letters !== undefined;
   const value = open?.letters ?? backlogOf(data.stats);
   return (
-    <span className={value > 0 ? "badge warn" : "badge"} title={open ? "Open dead letters" : "Backlog in entries"}>
+    <span
+      className={value > 0 ? "badge warn" : "badge"}
+      title={hasLetters ? "Open dead letters" : "Backlog in entries"}
+    >
       {open?.isEstimate && "≈ "}
       {shortCount(value)}
       <span className="hidden">
-        {open ? " open letters" : " entries behind"}
+        {hasLetters ? " open letters" : " entries behind"}
         {value >= 10_000 ? ` (${count(value)})` : ""}
       </span>
     </span>

@@ -3,33 +3,58 @@ import { isBytes } from "@pulsewire/runtime";
 import { collectionData } from "../json/differences.ts";
 import { shapesIn } from "./alternatives.ts";
 import { isPlain } from "./payload-value.ts";
-import type { ObjectShape, Shape } from "./shape.ts";
+import type { ObjectShape, Shape, UnionShape } from "./shape.ts";
 
 /** Gets the place of such a text, such as `cards[].number`. It is empty for the whole value. */
 export type OnKeptText = (field: string) => void;
 
 export type KeptTexts = (stored: unknown, validated: unknown, onKept: OnKeptText) => void;
 
-/** The places have only the names that the shape declares, because the keys of a dictionary are data. */
-export function keptTexts(shape: Shape): KeptTexts {
-  const names = new Set(shapesIn(shape).flatMap((part) => (part as ObjectShape).fields?.map(({ name }) => name) ?? []));
+/**
+ * Returns `undefined` if the validator changes no value. The places have only the names that the shape declares, because
+ * the keys of a dictionary are data.
+ */
+export function keptTexts(shape: Shape): KeptTexts | undefined {
+  const changing = shapesIn(shape).filter(canChange);
+  if (changing.length === 0) return undefined;
+  const names = new Set(fieldsIn(shape).map(({ name }) => name));
+  // Only the fields that contain such a part, or lie within one, are worth the time.
+  const around = fieldsIn(shape).filter((field) => shapesIn(field.shape).some(canChange));
+  const suspects = new Set([...around, ...changing.flatMap(fieldsIn)].map(({ name }) => name));
+
   function compare(stored: unknown, validated: unknown, field: string, onKept: OnKeptText): void {
-    if (typeof stored === "string" && typeof validated === "string" && stored !== validated) onKept(field);
-    if (stored === validated || !hasParts(stored) || !hasParts(validated)) return;
+    if (typeof stored === "string" && typeof validated === "string") onKept(field);
+    if (!hasParts(stored) || !hasParts(validated)) return;
     const given = collectionData(stored) ?? stored;
-    const isList = Array.isArray(given);
-    if (!isList && !isPlain(given)) return;
     const made = collectionData(validated) ?? validated;
-    // A getter of the application's class could throw.
-    const hasGetters = !Array.isArray(made) && made.constructor !== Object;
+    const isList = Array.isArray(given);
+    // If a transform has added or removed items, their indexes no longer match.
+    if (isList ? given.length !== (made as unknown[]).length : !isPlain(given)) return;
     for (const key in given) {
+      if (!isList && !suspects.has(key) && names.has(key)) continue;
       const part: unknown = given[key as never];
-      const result: unknown = hasGetters ? Object.getOwnPropertyDescriptor(made, key)?.value : made[key as never];
+      // A transform can return a getter, which may throw.
+      const result: unknown = Object.getOwnPropertyDescriptor(made, key)?.value;
       if (result === part) continue;
       compare(part, result, isList ? `${field}[]` : `${field && `${field}.`}${names.has(key) ? key : "*"}`, onKept);
     }
   }
-  return (stored, validated, onKept) => compare(stored, validated, "", onKept);
+
+  return (stored, validated, onKept) => {
+    try {
+      if (stored !== validated) compare(stored, validated, "", onKept);
+    } catch {
+      // A proxy of the application has thrown. Its value is valid, so a warning must not fail the send.
+    }
+  };
+}
+
+function canChange(shape: Shape): boolean {
+  return shape.kind === "hidden" || (shape as UnionShape).mark !== undefined;
+}
+
+function fieldsIn(shape: Shape): ObjectShape["fields"] {
+  return shapesIn(shape).flatMap((part) => (part as ObjectShape).fields ?? []);
 }
 
 function hasParts(value: unknown): value is object {

@@ -94,8 +94,7 @@ export class ValidatedWriter {
     );
     this.#toValue = payloadValue(reader.shape);
     this.#withResults = hasTransform(reader.shape) ? transformResults(reader.shape) : undefined;
-    const hides = shapes.some(({ kind }) => kind === "hidden");
-    this.#keptTexts = this.#isSame || this.#withResults || hides ? keptTexts(reader.shape) : undefined;
+    this.#keptTexts = keptTexts(reader.shape);
     this.#isDerived = isDerived;
     this.#isAmbiguous = converts && hasChoice;
     this.#hasCollections = shapes.some(needsFlattening);

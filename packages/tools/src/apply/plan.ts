@@ -136,7 +136,9 @@ async function policyPlan(
   const isIdle = state === undefined || [...state.parts.values()].some((stats) => subscriptionsIn(stats).length === 0);
   const steps: TopicStep[] = [];
   try {
-    for (const [name, value] of Object.entries({ ...(isIdle && idlePolicies), ...policies })) {
+    // The retention comes first. If it fails, a TTL would delete the messages that it is meant to keep.
+    const first = policies.retention && { retention: policies.retention };
+    for (const [name, value] of Object.entries({ ...first, ...(isIdle && idlePolicies), ...policies })) {
       const policy = name as Policy;
       const isDeclared = policy in policies;
       // A missing topic has no policy, but the answer can show that the brokers have none at all.

@@ -90,7 +90,8 @@ export async function findLetter(
 
 /** The number of open letters in a topic. */
 export interface LetterCount {
-  readonly letters: number;
+  /** `undefined` if the topic has only other messages, which name no origin. */
+  readonly letters: number | undefined;
   /** Whether the topic has too much to read, so that each open entry counts as one letter. */
   readonly isEstimate: boolean;
   readonly stretches: readonly Stretch[];
@@ -111,8 +112,13 @@ export async function countOpenLetters(
   if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
   const entries = stretches.reduce((sum, stretch) => sum + stretch.entries, 0);
   const bytes = stretches.reduce((sum, stretch) => sum + stretch.bytes, 0);
-  if (entries > COUNTED_MAX || bytes > COUNTED_BYTES_MAX) return { letters: entries, isEstimate: true, stretches };
+  const isEstimate = entries > COUNTED_MAX || bytes > COUNTED_BYTES_MAX;
   let letters = 0;
-  for await (const _ of lettersIn(cluster, stretches, sourceOf)) letters++;
-  return { letters, isEstimate: false, stretches };
+  for await (const message of lettersIn(cluster, stretches, () => topic)) {
+    if (sourceOf(message) !== undefined) letters++;
+    // The first message stands for a large topic.
+    if (isEstimate) break;
+  }
+  if (letters === 0 && entries > 0) return { letters: undefined, isEstimate: false, stretches };
+  return { letters: isEstimate ? entries : letters, isEstimate, stretches };
 }

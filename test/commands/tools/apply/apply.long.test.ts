@@ -119,6 +119,17 @@ it("cannot tell whether a tenant exists if the role may not list its namespaces"
   expect(await applied(2, other, write("shop/eu", SERVICE), "--dry-run")).not.toContain("create the namespace");
 });
 
+it("sets no TTL if the retention that would keep its messages is refused", async () => {
+  const namespace = newNamespace();
+  await site.admin.namespaces.create(namespace);
+  const body = { limitSize: 2 ** 30, policy: "producer_exception" };
+  await site.admin.request("POST", `/admin/v2/namespaces/${namespace}/backlogQuota`, { body });
+  const policies = "{ messageTTL: 1, retention: { retentionTimeInMinutes: -1, retentionSizeInMB: 500 } }";
+  const module = write(namespace, `export default defineTopic(NS + "/t", { setup: { policies: ${policies} } });`);
+  expect(await applied(1, site, module)).toContain("must exceed the backlog quota");
+  expect(await site.admin.topics.getPolicy(`${namespace}/t`, "messageTTL")).toBeUndefined();
+});
+
 it("only warns if topics with different schemas share a dead-letter topic", async () => {
   const namespace = newNamespace();
   const module = (name, schema) =>

@@ -160,3 +160,11 @@ it.runIf(runsAll)("estimates the open letters of a large topic from its entries"
   await view.open("");
   await counts("≈ 1,001");
 });
+
+it.runIf(runsAll)("shows the backlog of a topic whose messages name no origin", async () => {
+  const { client, view, admin } = await start();
+  await admin.subscriptions.create("orders-dlq", "audit");
+  for (const text of ["a", "b"]) await client.send("orders-dlq", text);
+  await view.open("");
+  await view.page.locator(".badge.warn", { hasText: "2 entries behind" }).waitFor();
+});

@@ -1,7 +1,7 @@
 import { decodeName } from "@pulsewire/protocol";
 import { isDate } from "@pulsewire/runtime";
 import type { MessageId } from "../../messages/message-id.ts";
-import { textRecord, wholeNumber } from "../../options/check-options.ts";
+import { propertyRecord, wholeNumber } from "../../options/check-options.ts";
 import { type AdminHttp, flagged, optionsOf, type RequestOptions } from "../http/admin-http.ts";
 import { namespacePath, newTopicName, scalablePath, segment, topicPath } from "../http/paths.ts";
 import { type BacklogQuotas, removeQuotaAt, setQuotaAt } from "../policies/backlog-quotas.ts";
@@ -72,7 +72,7 @@ export class Topics {
    */
   async create(topic: string, options?: CreateTopicOptions): Promise<void> {
     const { properties, ...request } = { ...optionsOf(options) };
-    const body = textRecord("properties", properties);
+    const body = propertyRecord("properties", properties);
     return this.#http.done("PUT", pathOf(newTopicName(topic)), body === undefined ? request : { ...request, body });
   }
 
@@ -83,7 +83,7 @@ export class Topics {
   async createPartitioned(topic: string, partitions: number, options?: CreateTopicOptions): Promise<void> {
     const { properties, ...request } = { ...optionsOf(options) };
     const count = wholeNumber("partitions", partitions, 0, 1);
-    const own = textRecord("properties", properties);
+    const own = propertyRecord("properties", properties);
     const path = `${pathOf(newTopicName(topic))}/partitions`;
     if (own === undefined) return this.#http.done("PUT", path, { ...request, body: count });
     const body = { partitions: count, properties: own };

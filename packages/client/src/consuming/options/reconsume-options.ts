@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { checkOptions, delay, textRecord } from "../../options/check-options.ts";
+import { checkOptions, delay, propertyRecord } from "../../options/check-options.ts";
 
 /** Options of `consumer.reconsumeLater`. */
 export interface ReconsumeOptions {
@@ -16,7 +16,7 @@ export interface ReconsumeOptions {
 export function resolveReconsume(options: ReconsumeOptions): Required<ReconsumeOptions> {
   checkOptions("reconsumeLater", options, { delayMs: true, properties: true });
   const delayMs = delay("delayMs", options.delayMs, 0);
-  return { delayMs, properties: { ...textRecord("properties", options.properties) } };
+  return { delayMs, properties: { ...propertyRecord("properties", options.properties) } };
 }
 
 /** Returns the error for `reconsumeLater` on a consumer that has no retry topic. */

@@ -194,18 +194,18 @@ export class Seeder {
     else await this.#topic(record);
   }
 
-  async #tenant({ tenant, adminRoles }: SeedTenant): Promise<void> {
+  async #tenant({ tenant, adminRoles = [] }: SeedTenant, isImplied = false): Promise<void> {
     const { tenants } = this.#admin.resources;
-    const info = { adminRoles: [...(adminRoles ?? [])], allowedClusters: [this.#admin.clusterName] };
+    const info = { adminRoles: [...adminRoles], allowedClusters: [this.#admin.clusterName] };
     if (!(await tenants.exists(tenant))) {
       await tenants.create(tenant, info);
-      if (adminRoles === undefined) this.#impliedTenants.add(tenant);
-    } else if (adminRoles !== undefined && this.#impliedTenants.delete(tenant)) await tenants.update(tenant, info);
+      if (isImplied) this.#impliedTenants.add(tenant);
+    } else if (!isImplied && this.#impliedTenants.delete(tenant)) await tenants.update(tenant, info);
   }
 
   async #namespace({ namespace, policies = {} }: SeedNamespace): Promise<void> {
     const { clusterName, settings, resources } = this.#admin;
-    await this.#tenant({ tenant: namespace.slice(0, namespace.indexOf("/")) });
+    await this.#tenant({ tenant: namespace.slice(0, namespace.indexOf("/")) }, true);
     if (!(await resources.namespaces.exists(namespace))) {
       await resources.namespaces.create(namespace, newPolicies(clusterName, settings.defaultNumberOfNamespaceBundles));
     }
