@@ -3,7 +3,7 @@ import { isBytes } from "@pulsewire/runtime";
 import { collectionData } from "../json/differences.ts";
 import { shapesIn } from "./alternatives.ts";
 import { isPlain } from "./payload-value.ts";
-import type { ObjectShape, Shape, UnionShape } from "./shape.ts";
+import type { ObjectShape, Shape, ShapeField, UnionShape } from "./shape.ts";
 
 /** Gets the place of such a text, such as `cards[].number`. It is empty for the whole value. */
 export type OnKeptText = (field: string) => void;
@@ -53,7 +53,7 @@ function canChange(shape: Shape): boolean {
   return shape.kind === "hidden" || (shape as UnionShape).mark !== undefined;
 }
 
-function fieldsIn(shape: Shape): ObjectShape["fields"] {
+function fieldsIn(shape: Shape): ShapeField[] {
   return shapesIn(shape).flatMap((part) => (part as ObjectShape).fields ?? []);
 }
 
