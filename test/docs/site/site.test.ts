@@ -1,5 +1,6 @@
 // Builds the documentation site, which fails for broken links, and then reads it in headless Chromium.
 // TEST_BUILT=1 uses the site that is already built.
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { preview } from "vite";
@@ -49,6 +50,37 @@ it("the home page shows code, the console and an icon", async () => {
   expect(await page.locator("pre").textContent()).toContain("defineTopic");
   expect(await page.getByAltText("The web console").evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
   expect(await page.locator('link[rel="icon"]').count()).toBe(1);
+});
+
+it("the sidebar has three parts, and opens only the current one", async () => {
+  const page = await open("/guides/job-queues");
+  const parts = page.locator(".VPSidebarItem.level-0");
+  const openParts = () =>
+    parts
+      .filter({ has: page.locator(".items") })
+      .locator("> .item")
+      .allTextContents();
+  const titles = ["The manual", "Running the server", "Reference"];
+  expect(await parts.locator("> .item").allTextContents()).toEqual(titles);
+  expect(await openParts()).toEqual(["The manual"]);
+  expect(await parts.first().getByRole("link").count()).toBeLessThanOrEqual(20);
+  for (const title of titles.toReversed()) {
+    await parts.getByRole("link", { name: title, exact: true }).click();
+    await expect.poll(openParts, { timeout: 120_000 }).toEqual([title]);
+  }
+});
+
+it("each page is in exactly one part of the sidebar", async () => {
+  const listed = [];
+  for (const path of ["/start", "/guides/server", "/unsupported"]) {
+    const links = (await open(path)).locator(".VPSidebarItem .items a");
+    listed.push(...(await links.evaluateAll((all) => all.map((link) => link.pathname))));
+  }
+  const files = ["concepts", "guides", "labs", "reference"].flatMap((folder) =>
+    readdirSync(join(root, "docs", folder)).map((file) => `/${folder}/${file}`),
+  );
+  const pages = files.filter((file) => file.endsWith(".md")).map((file) => file.slice(0, -".md".length));
+  expect(listed.sort()).toEqual([...pages, "/start", "/unsupported", "/reference/api/"].sort());
 });
 
 it("search finds a guide", async () => {

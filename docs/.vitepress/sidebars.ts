@@ -1,0 +1,191 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { DefaultTheme } from "vitepress";
+
+type Item = DefaultTheme.SidebarItem;
+type Pages = readonly (readonly [title: string, path: string])[];
+
+function pages(entries: Pages): Item[] {
+  return entries.map(([text, path]) => ({ text, link: `/${path}` }));
+}
+
+function group(text: string, entries: Pages): Item {
+  return { text, collapsed: true, items: pages(entries) };
+}
+
+/** What an application's developer reads, in this order. It has at most 20 pages. */
+const MANUAL: Item = {
+  text: "The manual",
+  items: pages([
+    ["Start in five minutes", "start"],
+    ["How a message is processed", "concepts/messaging"],
+    ["A typed service", "guides/services"],
+    ["Schemas", "guides/schemas"],
+    ["Connecting", "guides/connecting"],
+    ["Graceful shutdown", "guides/graceful-shutdown"],
+    ["Local development", "guides/local-development"],
+    ["Job queues", "guides/job-queues"],
+    ["Sending", "guides/sending"],
+    ["Consuming", "guides/consuming"],
+    ["RxJS", "guides/rxjs"],
+    ["Live pages", "guides/live-pages"],
+    ["Testing your application", "guides/testing"],
+    ["Pitfalls", "guides/pitfalls"],
+    ["Faults", "guides/faults"],
+    ["Test set-ups and MSW", "guides/test-setups"],
+    ["Deploying", "guides/deploying"],
+    ["The terminal", "guides/terminal"],
+    ["Troubleshooting", "guides/troubleshooting"],
+    ["Guarantees", "reference/guarantees"],
+  ]),
+};
+
+const SERVER: Item = {
+  text: "Running the server",
+  items: [
+    ...pages([
+      ["The server", "guides/server"],
+      ["Inside a cluster", "concepts/cluster"],
+      ["Durability", "guides/durability"],
+      ["Authentication and permissions", "guides/security"],
+      ["Monitoring", "guides/monitoring"],
+      ["Several brokers", "guides/load-balancing"],
+      ["Storage and recovery", "guides/storage"],
+      ["Tiered storage", "guides/tiered-storage"],
+      ["Geo-replication", "guides/geo-replication"],
+      ["Shadow topics", "guides/shadow-topics"],
+      ["Moving to a Pulsar cluster", "guides/moving-out"],
+    ]),
+    group("In detail", [
+      ["Policies", "reference/policies"],
+      ["Authentication", "reference/authentication"],
+      ["Storage", "reference/storage"],
+      ["Replication", "reference/replication"],
+      ["Schema registry", "reference/schema-registry"],
+      ["Container image", "reference/image"],
+      ["Move command", "reference/move"],
+    ]),
+    group("Labs", [
+      ["Failures to try", "labs/overview"],
+      ["The life of an entry", "labs/life-of-an-entry"],
+      ["Zombie broker", "labs/zombie-broker"],
+      ["Metadata store degraded", "labs/metadata-degraded"],
+      ["Storage pinned by one message", "labs/storage-pinned"],
+      ["Acknowledgements lost in a crash", "labs/ack-holes"],
+      ["Too few writable bookies", "labs/too-few-bookies"],
+      ["Replication lag", "labs/replication-lag"],
+      ["Slow bookie", "labs/slow-bookie"],
+    ]),
+  ],
+};
+
+const API = group("API", [
+  ["Client options", "reference/client-options"],
+  ["Errors", "reference/errors"],
+  ["Server settings", "reference/settings"],
+  ["Admin REST API", "reference/admin-rest"],
+  ["All exports", "reference/api/"],
+]);
+
+const REFERENCE: Item = {
+  text: "Reference",
+  items: [
+    group("Client", [
+      ["Features", "reference/features"],
+      ["Producers", "reference/producers"],
+      ["Positions and gaps", "reference/positions"],
+      ["Delivery and retries", "reference/delivery"],
+      ["Outages and slow calls", "reference/outages"],
+      ["Connections", "reference/connections"],
+      ["Logs, health and telemetry", "reference/observability"],
+      ["Schema values", "reference/schema-values"],
+      ["Payloads", "reference/payloads"],
+      ["NestJS transport", "reference/nestjs"],
+      ["Scalable topics", "reference/scalable-topics"],
+      ["Differences from pulsar-client", "reference/pulsar-client"],
+      ["Platforms", "reference/platforms"],
+      ["Pulsar versions", "reference/pulsar-versions"],
+    ]),
+    group("More guides", [
+      ["Transactions", "guides/transactions"],
+      ["Outbox and projection", "guides/databases"],
+      ["Types from a topic", "guides/schema-types"],
+      ["NestJS", "guides/nestjs"],
+      ["Producers and receive", "guides/client"],
+      ["Move from pulsar-client", "guides/migrating-from-pulsar-client"],
+      ["Scalable topics", "guides/scalable-topics"],
+      ["Finding delivery bugs", "guides/explore"],
+      ["CI and containers", "guides/ci"],
+      ["Testing from other languages", "guides/testing-other-languages"],
+      ["The web console", "guides/console"],
+      ["Administration", "guides/admin"],
+      ["Capacity", "guides/capacity"],
+    ]),
+    group("Tools", [
+      ["Test kit", "reference/test-kit"],
+      ["Seed files", "reference/seed-files"],
+      ["Control API", "reference/control-api"],
+      ["Commands", "reference/commands"],
+      ["Admin command", "reference/admin-command"],
+      ["Schema command", "reference/schema-command"],
+      ["Apply command", "reference/apply-command"],
+      ["Public gateway", "reference/public-gateway"],
+      ["Web console", "reference/console"],
+      ["Filters", "reference/filters"],
+      ["JSON lines", "reference/json-lines"],
+    ]),
+    API,
+    group("Design and protocols", [
+      ["Differences from Pulsar", "unsupported"],
+      ["Architecture of Pulsewire", "concepts/architecture"],
+      ["Binary protocol", "reference/protocol"],
+      ["JSON WebSocket API", "reference/json-websocket"],
+      ["Benchmarks", "reference/benchmarks"],
+    ]),
+    group("Releases", [
+      ["Upgrading", "reference/upgrading"],
+      ["Changelog", "reference/changelog"],
+      ["Older releases", "reference/older-releases"],
+      ["Versions", "reference/versioning"],
+    ]),
+  ],
+};
+
+const PARTS = [MANUAL, SERVER, REFERENCE];
+
+function linksOf({ link, items = [] }: Item): string[] {
+  return link === undefined ? items.flatMap(linksOf) : [link];
+}
+
+/** Returns the sidebar of a part. The other parts are links to their first pages. */
+function sidebarOf(open: Item | undefined): Item[] {
+  // Without `items`, VitePress would join neighbouring links in one group.
+  return PARTS.map((part) => (part === open ? part : { text: part.text, link: linksOf(part)[0], items: [] }));
+}
+
+/**
+ * Returns the sidebars of the exports, from the list that typedoc writes before the site is built. Each lists all
+ * entry points, but the exports of only one, because every page contains its whole sidebar.
+ */
+function exportSidebars(): [string, Item[]][] {
+  const list = join(import.meta.dirname, "..", "reference", "api", "typedoc-sidebar.json");
+  const entries: Item[] = existsSync(list) ? JSON.parse(readFileSync(list, "utf8")) : [];
+  return ["/reference/api/", ...entries.flatMap(({ link }) => link ?? [])].map((path) => {
+    const exports = entries.map(({ text, link, items }) => (link === path ? { text, link, items } : { text, link }));
+    return [path, [...sidebarOf(undefined), { text: API.text, items: [...(API.items ?? []), ...exports] }]];
+  });
+}
+
+/** Returns the sidebars by the start of a file's path. A part has pages in several folders, so it names each file. */
+export function sidebars(): DefaultTheme.SidebarMulti {
+  const files = [MANUAL, SERVER].flatMap((part) => linksOf(part).map((link) => [`${link}.md`, sidebarOf(part)]));
+  // Of two paths with the same depth, VitePress takes the first one that matches.
+  return Object.fromEntries([...files, ...exportSidebars(), ["/", sidebarOf(REFERENCE)]]);
+}
+
+/** The entry of the manual in the navigation bar. */
+export const manualLink: DefaultTheme.NavItem = {
+  text: "Manual",
+  link: "/start",
+  activeMatch: `^(${linksOf(MANUAL).join("|")})$`,
+};
