@@ -11,12 +11,13 @@ import { manualLink, sidebars } from "./sidebars.ts";
 
 const docs = join(import.meta.dirname, "..");
 const icon = readFileSync(join(docs, "..", "packages", "console", "src", "ui", "icon.svg"), "utf8");
+const logo = `data:image/svg+xml,${encodeURIComponent(icon)}`;
 
 export default defineConfig({
   title: "Pulsewire",
   description: "Apache Pulsar for TypeScript: a client without a native addon, and a whole cluster for your tests",
   lang: "en",
-  head: [["link", { rel: "icon", href: `data:image/svg+xml,${encodeURIComponent(icon)}` }]],
+  head: [["link", { rel: "icon", href: logo }]],
   cleanUrls: true,
   // Otherwise every page contains the data of all sidebars.
   metaChunk: true,
@@ -36,6 +37,7 @@ export default defineConfig({
     checkAnchors(outDir);
   },
   themeConfig: {
+    logo,
     search: { provider: "local", options: search },
     outline: [2, 3],
     nav: [

@@ -1,6 +1,6 @@
 // Builds the documentation site, which fails for broken links, and then reads it in headless Chromium.
 // TEST_BUILT=1 uses the site that is already built.
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { preview } from "vite";
@@ -110,7 +110,7 @@ it("a link to a file of the repository names its path once", async () => {
   expect(text).toContain("(examples/browser/app.test.jsx in the repository)");
 });
 
-it.each([1280, 1440, 1600])("code neither wraps nor scrolls in a window of %i px", async (width) => {
+it.each([1280, 1366, 1440, 1600])("code neither wraps nor scrolls in a window of %i px", async (width) => {
   const page = await open("/guides/services");
   await page.setViewportSize({ width, height: 800 });
   const blocks = await page
@@ -119,6 +119,36 @@ it.each([1280, 1440, 1600])("code neither wraps nor scrolls in a window of %i px
       all.map((pre) => `${getComputedStyle(pre.firstChild).whiteSpace} ${pre.scrollWidth - pre.clientWidth}`),
     );
   expect(new Set(blocks)).toEqual(new Set(["pre 0"]));
+});
+
+it("on a laptop, a guide has lines of about 90 characters and shows its outline", async () => {
+  const page = await open("/guides/services");
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const lengths = await page.locator(".vp-doc > div > p", { hasText: /\w/ }).evaluateAll((paragraphs) =>
+    paragraphs.map((paragraph) => {
+      const { width } = paragraph.getBoundingClientRect();
+      paragraph.style.cssText = "width: max-content; max-width: none";
+      return (paragraph.textContent.length * width) / paragraph.getBoundingClientRect().width;
+    }),
+  );
+  const median = lengths.sort((a, b) => a - b)[lengths.length >> 1];
+  expect(median).toBeGreaterThan(85);
+  expect(median).toBeLessThan(95);
+  const outline = await page.locator(".VPDocAsideOutline").boundingBox();
+  expect(outline.x + outline.width).toBeLessThanOrEqual(1366);
+});
+
+it("the site has the logo and the accent colours of the console", async () => {
+  const read = (file) => readFileSync(join(root, "packages/console/src/ui", file), "utf8");
+  const page = await open("/");
+  expect(decodeURIComponent(await page.locator("img.logo").getAttribute("src"))).toContain(read("icon.svg"));
+  const [light, dark] = await page.locator("html").evaluate((html) =>
+    [false, true].map((isDark) => {
+      html.classList.toggle("dark", isDark);
+      return getComputedStyle(html).getPropertyValue("--vp-c-brand-1");
+    }),
+  );
+  expect(read("styles.css")).toContain(`--accent: light-dark(${light}, ${dark})`);
 });
 
 it("search lists the explanation of an error or a problem first", async () => {
