@@ -28,7 +28,7 @@ const MANUAL: Item = {
     ["Sending", "guides/sending"],
     ["Consuming", "guides/consuming"],
     ["RxJS", "guides/rxjs"],
-    ["Live pages", "guides/live-pages"],
+    ["Live pages in the browser", "guides/live-pages"],
     ["Testing your application", "guides/testing"],
     ["Pitfalls", "guides/pitfalls"],
     ["Faults", "guides/faults"],

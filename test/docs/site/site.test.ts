@@ -163,7 +163,7 @@ it("search lists the explanation of an error or a problem first", async () => {
     nack: "/concepts/messaging#from-the-queue-to-the-acknowledgement",
     ordering: "/concepts/messaging#ordering-and-retries",
     playground: "/start#look-at-the-playground",
-    poison: "/guides/services#dead-letters",
+    poison: "/guides/services#dead-letters-dlq",
     "schema evolution": "/guides/schemas#change-a-schema",
   };
   const page = await search("");
@@ -171,6 +171,26 @@ it("search lists the explanation of an error or a problem first", async () => {
   for (const [words, address] of Object.entries(answers)) {
     await page.getByRole("searchbox").fill(words);
     await first.and(page.locator(`[href="${address}"]`)).waitFor();
+  }
+});
+
+it("search lists a guide first for the words that people know from other systems", async () => {
+  const answers = {
+    DLQ: "/guides/services#dead-letters-dlq",
+    CA: "/guides/connecting#certificates-and-the-certificate-authority-ca",
+    cron: "/guides/job-queues#what-pulsar-lacks",
+    BullMQ: "/guides/job-queues#job-queues",
+    monorepo: "/guides/local-development#in-a-monorepo",
+    kafkajs: "/guides/job-queues#job-queues",
+    "exponential backoff": "/guides/job-queues#retry-with-exponential-backoff",
+    "exactly once": "/guides/services#process-exactly-once-in-a-transaction",
+    browser: "/guides/live-pages#live-pages-in-the-browser",
+  };
+  const page = await search("");
+  const first = () => page.locator(RESULTS).first().getAttribute("href");
+  for (const [words, address] of Object.entries(answers)) {
+    await page.getByRole("searchbox").fill(words);
+    await expect.poll(first, { timeout: 120_000, message: words }).toBe(address);
   }
 });
 
