@@ -67,7 +67,7 @@ export const SUBJECTS = {
   "set-ups with other software": { test: "packaging/production interop/frameworks" },
   mutants: { test: "support/mutants" },
   examples: { ".": "examples", test: "packaging/examples" },
-  "the manual": { ".": "docs README.md", test: "docs" },
+  "the manual": { ".": "docs README.md OLDER-RELEASES.md", test: "docs" },
 };
 
 export type Subject = keyof typeof SUBJECTS;

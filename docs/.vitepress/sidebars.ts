@@ -145,7 +145,6 @@ const REFERENCE: Item = {
     group("Releases", [
       ["Upgrading", "reference/upgrading"],
       ["Changelog", "reference/changelog"],
-      ["Older releases", "reference/older-releases"],
       ["Versions", "reference/versioning"],
     ]),
   ],

@@ -13,7 +13,13 @@ const SUSPECTED_MS_MAX = 300_000;
 /** What an error of a key reader says about its store. */
 export type KeyStoreFailure = "unavailable" | "unclear" | "missing";
 
-/** Classifies the errors of key readers, which throw both for a key that they lack and for a store that is down. */
+/**
+ * Classifies the errors of key readers, which throw both for a key that they lack and for a store that is down.
+ *
+ * The class, code and status of an error and its causes decide first. Then its text does, without paths and URLs: a
+ * quoted code counts as that code, and "not found" means a missing key. Words such as "unavailable" are weak evidence, so
+ * they mean an outage only for `SUSPECTED_MS_MAX`.
+ */
 export class KeyStoreFailures {
   readonly #clock: Clock;
   /** The keys whose errors have suggested an outage, from the least to the most recent. */

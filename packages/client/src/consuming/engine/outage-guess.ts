@@ -35,6 +35,15 @@ interface Workload {
 /**
  * Guesses an outage from the pattern of failures, for `circuitBreaker: true`. A message counts as bad once a later call
  * has succeeded. Its retries then say nothing about an outage, even if no other message is left.
+ *
+ * Each of these series is an outage:
+ *
+ * - `OUTAGE_MESSAGES` different messages fail in a row.
+ * - `REPEATING_MESSAGES` different messages fail in a row, and one of them fails again. A call that started earlier and
+ *   succeeds now does not reset the count.
+ * - `REPEATING_KEYS` keys fail in a row while `OUTAGE_MESSAGES` more messages wait, and a message fails again with an
+ *   error such as a timeout or status 503.
+ * - A message fails again with a connection error, and no other message has succeeded in between.
  */
 export class OutageGuess {
   readonly #concurrency: number;
@@ -58,7 +67,10 @@ export class OutageGuess {
     this.#concurrency = concurrency;
   }
 
-  /** Whether the worker should leave the backlog to its peers. This lasts until the next success. */
+  /**
+   * Whether the worker should leave the backlog to its peers. This lasts until the next success. A worker that alone
+   * cannot reach its database would otherwise take message after message from them. It still keeps its receiver queue.
+   */
   get isCutOff(): boolean {
     return this.#refused >= CUT_OFF_MESSAGES;
   }

@@ -26,7 +26,12 @@ export interface DurableGuardParts {
 
 /**
  * Decides when the consumer of a durable subscription checks its position. The broker stores that position, so a check
- * matters only if a new connection can lead to another cluster. An unload costs no request.
+ * matters only if a new connection can lead to another cluster. An unload costs no request, because a check would more
+ * than double its requests.
+ *
+ * After a lost connection, each partition with messages to acknowledge reads its last entry again. Without such
+ * messages, only a consumer with `Latest` checks, in one partition for each topic and broker. If that partition ends with
+ * a large batch, the batch's id and size are enough.
  */
 export class DurableGuard {
   readonly #scope: PartitionScope;
