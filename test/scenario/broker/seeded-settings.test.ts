@@ -14,7 +14,7 @@ it("a seed sets policies, and starts a Latest subscription after all its message
       subscriptions: ["old", "live"],
       subscriptionOptions,
     },
-    { topic: "t", policies: { deduplicationEnabled: true }, messages: [{ value: "a" }] },
+    { topic: "t", policies: { deduplicationEnabled: true }, subscriptions: ["old"], messages: [{ value: "a" }] },
   ]);
   expect((await t.admin.topics.stats("t")).subscriptions).toMatchObject({
     old: { msgBacklog: 1, subscriptionProperties: { team: "a" } },

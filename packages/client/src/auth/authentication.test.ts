@@ -213,6 +213,36 @@ describe("OAuth 2.0 authentication", () => {
     );
   });
 
+  it("reports the redirect that a browser hides", async () => {
+    const { runtime, url } = await startIssuer();
+    const original = runtime.network.fetch.bind(runtime.network);
+    const hidden = Object.defineProperty(new Response(), "type", { value: "opaqueredirect" });
+    vi.spyOn(runtime.network, "fetch").mockImplementation(async (request) =>
+      request.method === "GET" ? original(request) : hidden,
+    );
+    await expect(oauth2Authentication({ issuerUrl: url, credentials }).authData(undefined, runtime)).rejects.toThrow(
+      "it redirects",
+    );
+  });
+
+  it.each([
+    ["s", "s"],
+    ["", null],
+  ])("sends the secret %j beside a certificate as %j", async (secret, sent) => {
+    const { runtime } = memoryRuntime();
+    const forms = [];
+    vi.spyOn(runtime.network, "fetch").mockImplementation(async (request) => {
+      if (request.method === "POST") forms.push(new URLSearchParams(await request.text()));
+      return Response.json({ token_endpoint: "https://issuer/token", access_token: "t" });
+    });
+    const options = {
+      credentials: { client_id: "me", client_secret: secret },
+      tls: { cert: "-----BEGIN c", key: "-----BEGIN k" },
+    };
+    await oauth2Authentication({ issuerUrl: "https://issuer", ...options }).authData(undefined, runtime);
+    expect(forms.map((form) => form.get("client_secret"))).toEqual([sent]);
+  });
+
   it("sends an empty secret if it has no certificate", async () => {
     const { runtime, forms, url } = await startIssuer();
     const options = { issuerUrl: url, credentials: { client_id: "me", client_secret: "" } };
