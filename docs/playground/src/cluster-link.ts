@@ -21,12 +21,12 @@ export type LinkedFrame = HTMLIFrameElement & { cluster?: ClusterLink };
 export function linkTo({ cluster, clientOptions }: TestCluster, brokers: NodeGroup, bookies: NodeGroup): ClusterLink {
   const network = clientOptions.runtime.network as Network;
   const livingBroker = (): string => {
-    const broker = cluster.brokers[brokers.nodes.findIndex((node) => !brokers.dead.has(node))];
+    const broker = cluster.brokers[brokers.nodes.findIndex(({ id }) => !brokers.dead.has(id))];
     if (broker === undefined) throw new TypeError("All brokers are dead");
     return broker.urls.webServiceUrl;
   };
   return {
-    deadBookies: () => [...bookies.dead].map(({ id }) => id),
+    deadBookies: () => [...bookies.dead],
     fetch: async (path, init) => network.fetch(new Request(livingBroker() + path, init)),
     connect: async () =>
       network.connect({ transport: "websocket", url: `${livingBroker().replace(/^http/, "ws")}/ws/binary` }),

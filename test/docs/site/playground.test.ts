@@ -1,5 +1,5 @@
 // Builds the playground without the rest of the site, and uses it in headless Chromium.
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -12,7 +12,8 @@ import { startPlaygroundSite } from "./playground-site.ts";
 
 const PATIENCE_MS = 120_000;
 const DOWNLOAD_BYTES_MAX = 1_200_000;
-const BILLING = "admin/v2/persistent/public/default/orders/subscription/billing";
+const ORDERS = "admin/v2/persistent/public/default/orders";
+const BILLING = `${ORDERS}/subscription/billing`;
 
 const site = forSuite(startPlaygroundSite);
 const browser = forSuite(launchChromium);
@@ -44,17 +45,54 @@ function visitorOf(page: Page) {
     page
       .locator("dd[id]")
       .evaluateAll((all) => Object.fromEntries(all.map(({ id, textContent }) => [id, Number(textContent)])));
-  const workers = page.getByRole("list", { name: "Workers" }).getByRole("listitem");
+  /** Returns the ids of the brokers, bookies or workers that the diagram shows in a state. */
+  const nodes = (kind: string, state: string): Promise<string[]> =>
+    page.locator(`#${kind}s [data-state=${state}]`).evaluateAll((all) => all.map(({ id }) => id.replace("at-", "")));
+  const toggle = (id: string) => page.locator(`[id="at-${id}"]`).click();
+  /** Reads a resource of the topic from the admin API. Returns `undefined` while no broker answers. */
+  const admin = (resource: string) =>
+    frame.locator("body").evaluate(
+      (_, url) =>
+        fetch(url).then(
+          (response) => (response.ok ? response.json() : undefined),
+          () => undefined,
+        ),
+      `${site().url}${ORDERS}/${resource}`,
+    );
   return {
     page,
     frame,
     counts,
-    workers,
+    nodes,
+    toggle,
+    admin,
+    /** Clicks all brokers, bookies or workers in some states, and waits until the diagram shows none of them so. */
+    async toggleAll(kind: string, ...states: string[]) {
+      const find = async () => (await Promise.all(states.map((state) => nodes(kind, state)))).flat();
+      for (const id of new Set(await find())) await toggle(id);
+      await eventually(find).toEqual([]);
+    },
+    /** Records the dots from now on. Returns the function that lists them. */
+    async watchDots() {
+      const seen = await page.locator("#dots").evaluateHandle((dots) => {
+        const all = [];
+        new MutationObserver((changes) => {
+          for (const { className, textContent, dataset } of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
+            all.push({ kind: className.replace("dot ", ""), order: textContent, ...dataset });
+          }
+        }).observe(dots, { childList: true });
+        return all;
+      });
+      return () => seen.jsonValue();
+    },
     count: async (name: string) => (await counts())[name] as number,
     click: (name: string) => page.getByRole("button", { name, exact: true }).click(),
     sees: (text: string | RegExp) => page.getByText(text).first().waitFor(),
-    /** Returns the subscription type of each worker. */
-    crew: async () => (await workers.allTextContents()).map((row) => / (\w+),/.exec(row)?.[1]),
+    /** Returns the subscription's type once for each of its consumers. */
+    async crew() {
+      const billing = (await admin("stats"))?.subscriptions.billing;
+      return billing?.consumers.map(() => billing.type);
+    },
     /** Waits until more orders are handled, and each order that was sent is handled or a dead letter. */
     async flows() {
       const before = (await counts()).handled as number;
@@ -77,26 +115,143 @@ function visitorOf(page: Page) {
   };
 }
 
-it("shows the code that runs, and links each experiment to a guide", async () => {
+it("shows the code that runs, from its event on, and links each kind of control to a guide", async () => {
   const { page, flows } = await open();
   await flows();
-  expect(await page.locator("code").textContent()).toBe(
-    readFileSync(join(root, "docs/playground/src/shop.ts"), "utf8"),
+  const code = await page.locator("code").textContent();
+  expect(code).toMatch(/^const Order = z\.object/);
+  const source = readFileSync(join(root, "docs/playground/src/shop.ts"), "utf8");
+  expect(code).toBe(source.replace(/^(import [^;]*;\s*)+/, ""));
+
+  await page.getByLabel("Item").fill("tea");
+  const links = new Set<string>();
+  for (const control of [
+    "#fail",
+    "#repeat",
+    "[type=submit]",
+    "[type=radio]",
+    ".node.worker",
+    ".node.bookie",
+    ".node.broker",
+  ]) {
+    await page.locator(control).first().click();
+    // Leaving the page would end its cluster.
+    links.add(await page.locator(".caption a[target=_blank]").getAttribute("href"));
+  }
+  expect(links.size).toBe(7);
+  for (const link of links) {
+    const [path, anchor] = link.split("#");
+    const guide = readFileSync(join(root, "docs/playground", `${path}.md`), "utf8");
+    expect(guide.toLowerCase().replaceAll(" ", "-")).toContain(`#-${anchor}\n`);
+  }
+});
+
+it("draws what the admin API reports, before and after a broker and a bookie are killed through the diagram", async () => {
+  const { page, admin, nodes, toggle, sees, flows, counts, watchDots } = await open();
+  const port = (id: string) => id.split(":")[1];
+  const reported = async () => {
+    const stats = await admin("stats");
+    const { ledgerId, metadata } = (await admin("internalStats?metadata=true")).ledgers.at(-1);
+    return {
+      owners: [stats.ownerBroker],
+      ensemble: /\[([^[]*)\]\}/.exec(metadata)[1].split(", ").sort(),
+      ledgers: Array(3).fill(`ledger ${ledgerId}`),
+      workers: stats.subscriptions.billing.consumers.map(({ consumerName }) => consumerName).sort(),
+    };
+  };
+  const drawn = async () => ({
+    owners: await nodes("broker", "in-use"),
+    ensemble: await nodes("bookie", "in-use"),
+    ledgers: await page.locator("#bookies [data-state=in-use] .detail").allTextContents(),
+    workers: await nodes("worker", "in-use"),
+  });
+  /** Compares the nodes in use, and the ways of the next orders, with the admin API. */
+  const compare = async () => {
+    await flows();
+    const facts = await reported();
+    await eventually(drawn).toEqual(facts);
+    const first = (await counts()).sent + 1;
+    const dots = await watchDots();
+    const hopsOfFirst = async () => (await dots()).filter(({ order }) => order === String(first));
+    await eventually(hopsOfFirst).toMatchObject([
+      { from: "shop", to: facts.owners[0] },
+      { from: facts.owners[0], to: "subscription" },
+      { from: "subscription", to: expect.stringMatching(/^worker-[12]$/) },
+    ]);
+    const copies = (await dots()).filter(({ kind }) => kind === "copy").slice(-3);
+    expect(copies.map(({ from, to }) => [from, to]).sort()).toEqual(facts.ensemble.map((to) => [facts.owners[0], to]));
+    return facts;
+  };
+
+  const start = await compare();
+  expect(start.workers).toEqual(["worker-1", "worker-2"]);
+  const [spareBroker] = await nodes("broker", "idle");
+  await toggle(spareBroker);
+  await sees(`Broker ${port(spareBroker)} is dead, but nothing had to move`);
+  await toggle(spareBroker);
+  await sees(`is back, and the topic stays on broker ${port(start.owners[0])}`);
+
+  await toggle(start.owners[0]);
+  await sees(`Broker ${port(start.owners[0])} is dead, so the topic has moved to broker ${port(spareBroker)}.`);
+  const moved = await compare();
+  expect(moved.owners).toEqual([spareBroker]);
+  expect(await nodes("broker", "dead")).toEqual(start.owners);
+
+  const [spareBookie] = await nodes("bookie", "idle");
+  await toggle(spareBookie);
+  await sees(`Bookie ${port(spareBookie)} is dead, but the open ledger does not use it`);
+  const victim = moved.ensemble[2];
+  await toggle(victim);
+  const changed = await compare();
+  const added = changed.ensemble.filter((id) => !moved.ensemble.includes(id));
+  expect(added).toHaveLength(1);
+  expect(changed.ensemble).not.toContain(victim);
+  await sees(
+    `Bookie ${port(victim)} is dead, so the ensemble has changed, and new copies go to bookie ${port(added[0])}.`,
   );
-  const links = await page
-    .locator("fieldset section")
-    .evaluateAll((all) => all.map((one) => one.querySelector("a")?.href));
-  expect(links).toHaveLength(7);
-  // Leaving the page would end its cluster.
-  expect(await page.locator("fieldset a[target=_blank]").count()).toBe(7);
-  const manual = new URL("../", site().url).href;
-  const pages = links.map((link) => `docs/${link?.replace(manual, "").replace(/#.*/, "")}.md`);
-  expect(pages.filter((file) => !existsSync(join(root, file)))).toEqual([]);
+  expect(await nodes("bookie", "dead")).toEqual([spareBookie, victim].sort());
+});
+
+it("moves the customers of a killed worker to the other one, and back after its restart", async () => {
+  const { page, click, sees, crew } = await open();
+  const customers = async (worker: number) =>
+    (await page.locator(`#detail-worker-${worker}`).textContent()).split(", ");
+  await eventually(async () => [...(await customers(1)), ...(await customers(2))].length).toBe(7);
+  const before = await customers(2);
+  const names = new Intl.ListFormat("en-GB").format(before);
+  await click("Kill worker-2");
+  await sees(`worker-2 is dead, so the broker has given the orders of ${names} to worker-1.`);
+  await eventually(() => customers(1)).toHaveLength(7);
+  expect(await crew()).toEqual(["Key_Shared"]);
+  await click("Restart worker-2");
+  await sees(`worker-2 has joined, and got the latest orders of ${names}.`);
+});
+
+it("draws three attempts of a failed order, and its way to the dead letters", async () => {
+  const { page, click, sees, watchDots } = await open();
+  const dots = await watchDots();
+  await click("Fail an order");
+  await sees(/Order \d+ has failed 3 times, and is now a dead letter/);
+  const [id] = /\d+/.exec(await page.locator("#story").textContent());
+  const hops = async () =>
+    (await dots())
+      .filter(({ order }) => order === id)
+      .map(({ kind, to }) => `${kind} ${to.replace(/[-\d.:]+/, "")}`.trim());
+  const attempt = ["failed worker", "retry subscription"];
+  await eventually(hops).toEqual([
+    "order",
+    "order subscription",
+    ...attempt,
+    ...attempt,
+    "failed worker",
+    "retry letters",
+  ]);
+  expect(await page.locator("#letters").textContent()).toBe("1");
 });
 
 it("gives the orders to the workers as each subscription type does, and makes dead letters with each", async () => {
-  const { page, frame, click, crew, counts, flows, sees, workers } = await open();
-  await click("Add a worker");
+  const { page, frame, click, crew, counts, flows, sees, nodes } = await open();
+  const charges = () => page.locator(".charges").allTextContents();
   const cases = [
     { type: "Shared", connected: 2, busy: 2 },
     { type: "Key_Shared", connected: 2, busy: 2 },
@@ -108,107 +263,116 @@ it("gives the orders to the workers as each subscription type does, and makes de
     await eventually(crew).toEqual(Array(connected).fill(type));
     await frame.getByText(type, { exact: true }).first().waitFor();
     await flows();
-    const before = await workers.allTextContents();
+    await eventually(() => nodes("worker", "in-use")).toHaveLength(busy);
+    const before = await charges();
     await click("Fail an order");
     await eventually(counts).toMatchObject({ dead: index + 1 });
     await frame.getByRole("heading", { name: `${index + 1} dead letter` }).waitFor();
     await flows();
-    await eventually(async () => (await workers.allTextContents()).filter((row) => !before.includes(row))).toHaveLength(
-      busy,
-    );
+    await eventually(async () => (await charges()).filter((text, i) => text !== before[i])).toHaveLength(busy);
   }
   await frame.getByText("the card has expired").first().waitFor();
-  await click("Add a worker");
-  await sees(/rejected worker-\d+ with ConsumerBusy/);
+  await click("Start worker-3");
+  await sees("rejected worker-3 with ConsumerBusy");
   await flows();
   expect(await crew()).toEqual(["Exclusive"]);
+  await click("Kill worker-1");
+  await eventually(() => nodes("worker", "in-use")).toEqual(["worker-2"]);
   await page.getByLabel("Shared", { exact: true }).check();
   await eventually(crew).toEqual(["Shared", "Shared"]);
   expect(await counts()).toMatchObject({ dead: 4, repeated: 0, lost: 0 });
 });
 
-it("drops an order whose sequence id is repeated", async () => {
-  const { click, sees, flows, counts } = await open();
+it("stops a repeated sequence id at the broker", async () => {
+  const { click, sees, flows, counts, nodes, watchDots } = await open();
+  await flows();
+  const dots = await watchDots();
   await click("Repeat a sequence id");
   await sees(/The broker has dropped the second copy of order \d+/);
   await flows();
+  const [owner] = await nodes("broker", "in-use");
+  await eventually(async () => (await dots()).filter(({ kind }) => kind === "duplicate")).toMatchObject([
+    { from: "shop", to: owner },
+  ]);
   expect(await counts()).toMatchObject({ repeated: 0, lost: 0 });
 });
 
 it("loses nothing when brokers die, and the console follows the living one", async () => {
-  const { page, frame, click, sees, flows, orders } = await open();
-  const inUse = page.locator("#brokers .in-use b");
+  const { page, frame, click, count, sees, flows, orders, nodes, toggle, toggleAll } = await open();
   for (const round of [1, 2]) {
     await flows();
-    const owner = await inUse.textContent();
-    await click("Kill a broker");
-    await sees(`Killed 127.0.0.1${owner}.`);
+    const [owner] = await nodes("broker", "in-use");
+    const others = await nodes("broker", "idle");
+    await toggle(owner);
+    await sees("so the topic has moved");
     await flows();
-    await eventually(() => frame.locator(".brokers b").allTextContents()).toEqual([
-      `127.0.0.1${await inUse.textContent()}`,
-    ]);
+    await eventually(() => frame.locator(".brokers b").allTextContents()).toEqual(others);
     await orders(`after death ${round}`);
-    await click("Restart brokers");
+    await toggle(owner);
     await eventually(() => frame.locator(".brokers b").count()).toBe(2);
   }
-  await click("Kill a broker");
-  await click("Kill a broker");
+  await toggleAll("broker", "in-use", "idle");
+  await sees(/All brokers are dead.*Restart a broker to go on/);
+  await sees(/\d+ orders wait/);
+  await eventually(() => count("waiting")).toBeGreaterThan(3);
   await frame.getByText("The cluster does not respond").first().waitFor();
   await page.getByLabel("Failover").check();
-  await click("Restart brokers");
+  await toggle((await nodes("broker", "dead"))[0]);
   await flows();
   await orders("after the outage");
+  await click("Repeat a sequence id");
+  await sees("dropped the second copy");
+  expect(await page.locator("#problem").textContent()).toBe("");
 });
 
 it("loses nothing when bookies die", async () => {
-  const { page, frame, click, sees, flows } = await open();
+  const { page, frame, click, sees, flows, nodes, toggle, toggleAll } = await open();
   await flows();
-  await click("Kill a bookie");
-  // The first bookie runs the Auditor, whose death would skip the promised 15 seconds.
-  await sees(/Killed \S+:318[2-5]\./);
+  // The first bookie runs the Auditor, whose successor would restore the copies before the console shows the gap.
+  await toggle((await nodes("bookie", "in-use")).at(-1));
   await frame
     .getByText(/from [1-9]\d*$/)
     .first()
     .waitFor();
   await flows();
-  await eventually(() => page.locator("#bookies .in-use").count()).toBe(3);
-  for (let i = 0; i < 5; i++) await click("Kill a bookie");
-  await sees("All bookies are dead");
+  await eventually(() => nodes("bookie", "in-use")).toHaveLength(3);
+  await toggleAll("bookie", "in-use", "idle");
+  await sees(/Too many bookies are dead.*Restart bookies to go on/);
+  await sees(/\d+ orders wait/);
   await frame.getByRole("img", { name: "on a bookie that does not run" }).first().waitFor();
   await click("Fail an order");
-  await click("Restart bookies");
-  await sees(/has sent order \d+ with an expired card/);
+  await toggleAll("bookie", "dead");
+  await eventually(() => page.locator("#dead").textContent()).toBe("1");
   await flows();
+  expect(await page.locator("#problem").textContent()).toBe("");
 });
 
 it("recovers from many fast clicks on all controls", async () => {
-  const { page, click, flows, crew } = await open();
+  const { page, flows, crew } = await open();
   await flows();
   await page.locator("fieldset").evaluate((controls) => {
+    // An even number of clicks leaves each broker and bookie alive.
     for (let round = 0; round < 6; round++) {
-      for (const one of controls.querySelectorAll<HTMLElement>("[type=button], [type=radio]")) {
-        if (!/^re(start|move)/.test(one.id) || round === 2) one.click();
-      }
+      for (const one of controls.querySelectorAll<HTMLElement>("[type=button], [type=radio]")) one.click();
     }
+    for (const worker of [3, 4]) controls.querySelector<HTMLElement>(`#at-worker-${worker}`).click();
   });
-  await click("Restart bookies");
-  await click("Restart brokers");
   await eventually(crew).toEqual(Array(4).fill("Key_Shared"));
   await flows();
 });
 
 it("counts skipped orders as lost, and those that a rewind brings back as handled or repeated", async () => {
-  const { click, count, counts, flows, post, workers } = await open();
+  const { click, count, counts, flows, post, toggleAll, sees } = await open();
   await flows();
-  await click("Remove a worker");
-  await workers.waitFor({ state: "detached" });
+  await toggleAll("worker", "in-use", "idle");
+  await sees(/No worker is running.*Start a worker to go on/);
   await eventually(() => count("waiting")).toBeGreaterThan(4);
   expect(await count("lost")).toBe(0);
   const handled = await count("handled");
   expect(await post(`${BILLING}/skip/3`)).toBe(204);
   await eventually(counts).toMatchObject({ lost: 3, handled });
   expect(await post(`${BILLING}/resetcursor/0`)).toBe(204);
-  await click("Add a worker");
+  await click("Restart worker-1");
   await flows();
   expect(await counts()).toMatchObject({ lost: 0, repeated: handled });
 });
@@ -218,7 +382,7 @@ it("keeps the text of a visitor as text", async () => {
   const text = `<img src=x onerror="throw 1"></script>&amp; $& \${1}`;
   await orders(text);
   await sees(text);
-  expect([await page.locator("img").count(), await frame.locator("img").count()]).toEqual([0, 0]);
+  expect([await page.locator("main img").count(), await frame.locator("img").count()]).toEqual([0, 0]);
 });
 
 it.each(["../../x", "//example.invalid/", "%2e%2e/x", "<img src=x>"])(
@@ -259,8 +423,7 @@ it("gives each tab its own cluster, and opens the console's addresses after the 
 
   const second = await open(profile, "console/brokers");
   await second.frame.getByRole("heading", { name: "Brokers" }).waitFor();
-  await second.click("Kill a broker");
-  await second.click("Kill a broker");
+  await second.toggleAll("broker", "in-use", "idle");
   await second.frame.getByText("The cluster does not respond").first().waitFor();
 
   await Promise.all([
@@ -283,15 +446,45 @@ it.each([
   await orders("without service workers");
 });
 
+it("fits the diagram, the counters and all controls into 1366 × 768 pixels, even with a notice", async () => {
+  const { page, toggleAll, sees } = await open(await newProfile({ viewport: { width: 1366, height: 768 } }));
+  await sees("owns the topic");
+  await toggleAll("broker", "in-use", "idle");
+  await sees("All brokers are dead");
+  const outside = await page
+    .locator(".stage, dd, button, input")
+    .evaluateAll((all) =>
+      all.filter((one) => one.getBoundingClientRect().bottom + scrollY > innerHeight).map(({ outerHTML }) => outerHTML),
+    );
+  expect(outside).toEqual([]);
+});
+
+it("moves nothing with reduced motion, and still tells what happens", async () => {
+  const { page, click, sees, flows, watchDots } = await open(await newProfile({ reducedMotion: "reduce" }));
+  const dots = await watchDots();
+  await click("Fail an order");
+  await sees("is now a dead letter");
+  await flows();
+  expect(await dots()).toEqual([]);
+  expect(await page.locator("#wires .bookie").count()).toBe(3);
+});
+
 it.each([
-  [1440, "light"],
-  [360, "dark"],
+  [1366, "light"],
+  [390, "dark"],
+  [360, "light"],
 ] as const)("is accessible and fits into %i pixels, in the %s theme", async (width, colorScheme) => {
   const { page, flows, sees } = await open(await newProfile({ viewport: { width, height: 800 }, colorScheme }));
   await flows();
   await page.getByRole("button", { name: "Fail an order" }).focus();
-  for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
   await sees("dropped the second copy");
+  for (const key of ["Tab", "Tab", "Tab", "Space"]) await page.keyboard.press(key);
+  await page
+    .getByRole("button", { name: /^Restart broker/ })
+    .and(page.locator(":focus"))
+    .waitFor();
+  await flows();
   const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
   const violations = await page.evaluate(`${axe}; axe.run({ exclude: ["iframe"] }).then(({ violations }) =>
     violations.map(({ id, nodes }) => id + ": " + nodes[0].html))`);
@@ -303,8 +496,8 @@ it("downloads at most 1.2 MB gzipped, with all tabs of a topic, and nothing from
   const profile = await newProfile();
   const urls = new Set<string>();
   profile.on("request", (request) => urls.add(request.url().replace(/\?.*/, "")));
-  const { frame, click, orders } = await open(profile);
-  await click("Kill a broker");
+  const { page, frame, click, orders } = await open(profile);
+  await page.locator("#brokers [data-state=in-use]").click();
   await click("Fail an order");
   await frame.getByText("the card has expired").first().waitFor();
   await orders("one more");

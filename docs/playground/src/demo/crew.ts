@@ -1,17 +1,23 @@
 import type { Consumer, PulsarClient, SubscriptionType } from "@pulsewire/client";
-import { billOrders, type Order, openWorker } from "../shop.ts";
+import { shop } from "../shop.ts";
+import type { Order } from "./contract.ts";
+import type { Journeys } from "./journeys.ts";
 import { pause } from "./pause.ts";
 import type { Tally } from "./tally.ts";
+import { CUSTOMERS } from "./till.ts";
 
-export const WORKERS_MAX = 4;
+const WORKERS = 4;
+const WORKERS_AT_START = 2;
 const RETRY_MS = 500;
 
 export interface Worker {
   readonly name: string;
-  readonly type: SubscriptionType;
-  readonly consumer: Consumer<Order>;
+  /** What the visitor wants. A worker is `off` until its first start. */
+  wish: "off" | "running" | "dead";
+  /** Whether an Exclusive subscription has turned the worker away since the last wish. */
+  isRejected: boolean;
+  open: { readonly consumer: Consumer<Order>; readonly type: SubscriptionType } | undefined;
   charges: number;
-  latest: Order | undefined;
 }
 
 /**
@@ -19,38 +25,56 @@ export interface Worker {
  * match it. Clicks are therefore safe at any time, also while no broker answers.
  */
 export class Crew {
-  /** The open workers, oldest first. */
-  workers: readonly Worker[] = [];
+  readonly workers: readonly Worker[] = Array.from({ length: WORKERS }, (_, i) => ({
+    name: `worker-${i + 1}`,
+    wish: i < WORKERS_AT_START ? "running" : "off",
+    isRejected: false,
+    open: undefined,
+    charges: 0,
+  }));
+  /** For each customer of the shop, the open worker that got the latest order. */
+  readonly keys: Map<string, Worker> = new Map();
   /** Why the last worker could not start. Undefined if it has started. */
   problem: string | undefined;
   #type: SubscriptionType = "Key_Shared";
-  #size = 1;
-  /** The number of workers that the broker allows. An Exclusive subscription lowers it until the next wish. */
-  #allowed = WORKERS_MAX;
-  #opened = 0;
   #isAdjusting = false;
   readonly #client: PulsarClient;
   readonly #tally: Tally;
+  readonly #journeys: Journeys;
 
-  constructor(client: PulsarClient, tally: Tally) {
+  constructor(client: PulsarClient, tally: Tally, journeys: Journeys) {
     this.#client = client;
     this.#tally = tally;
+    this.#journeys = journeys;
   }
 
   get type(): SubscriptionType {
     return this.#type;
   }
 
-  /** The number of workers that are wanted and allowed. */
-  get size(): number {
-    return Math.min(this.#size, this.#allowed);
+  /** Whether the consumers match the wish. */
+  get isSettled(): boolean {
+    return !this.#isAdjusting;
   }
 
-  /** Changes the wish. Resolves when the workers match it, or at once if an earlier call is still at work. */
-  async want({ type = this.#type, size = this.#size }: { type?: SubscriptionType; size?: number }): Promise<void> {
+  customersOf(worker: Worker): string[] {
+    return [...this.keys.keys()].filter((customer) => this.keys.get(customer) === worker).sort();
+  }
+
+  changeType(type: SubscriptionType): void {
     this.#type = type;
-    this.#size = Math.max(0, Math.min(size, WORKERS_MAX));
-    this.#allowed = WORKERS_MAX;
+    void this.adjust();
+  }
+
+  /** Kills a running worker, or starts any other. */
+  toggle(worker: Worker): void {
+    worker.wish = worker.wish === "running" ? "dead" : "running";
+    void this.adjust();
+  }
+
+  /** Resolves when the consumers match the wish, or at once if an earlier call is still at work. */
+  async adjust(): Promise<void> {
+    for (const worker of this.workers) worker.isRejected = false;
     this.problem = undefined;
     if (this.#isAdjusting) return;
     this.#isAdjusting = true;
@@ -64,46 +88,53 @@ export class Crew {
   }
 
   #nextStep(): Promise<unknown> | undefined {
-    const [oldest] = this.workers;
     // A subscription takes another type only when it has no consumers.
-    if (oldest !== undefined && (oldest.type !== this.#type || this.workers.length > this.#size)) {
-      this.workers = this.workers.slice(1);
-      return oldest.consumer.close({ drain: true });
-    }
-    return this.workers.length < this.size ? this.#open(this.#type) : undefined;
+    const leaving = this.workers.find(({ open, wish }) => open && (open.type !== this.#type || wish !== "running"));
+    if (leaving !== undefined) return this.#close(leaving);
+    const joining = this.workers.find(({ open, wish, isRejected }) => !open && wish === "running" && !isRejected);
+    return joining && this.#open(joining, this.#type);
   }
 
-  async #open(type: SubscriptionType): Promise<void> {
-    const name = `worker-${this.#opened + 1}`;
+  async #close(worker: Worker): Promise<void> {
+    const { open } = worker;
+    worker.open = undefined;
+    for (const customer of this.customersOf(worker)) this.keys.delete(customer);
+    await open?.consumer.close({ drain: true });
+  }
+
+  async #open(worker: Worker, type: SubscriptionType): Promise<void> {
     try {
-      const consumer = await openWorker(this.#client, name, type);
-      this.#opened++;
+      const consumer = await shop.openWorker(this.#client, worker.name, type);
+      worker.open = { consumer, type };
       this.problem = undefined;
-      void this.#employ({ name, type, consumer, charges: 0, latest: undefined });
+      void this.#employ(worker, consumer);
     } catch (error) {
-      const isTaken = (error as { code?: string }).code === "ConsumerBusy" && this.workers.length > 0;
+      const isTaken = (error as { code?: string }).code === "ConsumerBusy" && this.workers.some(({ open }) => open);
       if (!isTaken || type !== "Exclusive") throw error;
-      if (this.#type !== type) return;
-      this.#allowed = this.workers.length;
-      this.problem = `The broker has rejected ${name} with ConsumerBusy, because an Exclusive subscription has only one consumer.`;
+      // The wish may have changed while the broker answered.
+      worker.isRejected = this.#type === type && this.workers.some(({ open, wish }) => open && wish === "running");
     }
   }
 
-  async #employ(worker: Worker): Promise<void> {
-    this.workers = [...this.workers, worker];
+  async #employ(worker: Worker, consumer: Consumer<Order>): Promise<void> {
     try {
-      await billOrders(worker.consumer, (order) => {
-        this.#tally.charged(order.id);
-        worker.charges++;
-        worker.latest = order;
-      });
+      await shop.billOrders(consumer, (order) => this.#charge(worker, order));
     } catch (error) {
       console.warn(`${worker.name} has stopped`, error);
     }
-    if (!this.workers.includes(worker)) return;
+    if (worker.open?.consumer !== consumer) return;
     // The consumer has ended by itself, for example because a visitor has deleted its topic.
-    this.workers = this.workers.filter((other) => other !== worker);
-    await worker.consumer.close();
-    await this.want({});
+    await this.#close(worker);
+    await this.adjust();
+  }
+
+  #charge(worker: Worker, { id, customer, card }: Order): void {
+    // A visitor can send any customer from the console.
+    if (worker.open !== undefined && CUSTOMERS.includes(customer)) this.keys.set(customer, worker);
+    const hasFailed = card === "expired";
+    this.#journeys.called(id, worker.name, hasFailed);
+    if (hasFailed) throw new Error("the card has expired");
+    this.#tally.charged(id);
+    worker.charges++;
   }
 }

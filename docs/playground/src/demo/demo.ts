@@ -1,7 +1,9 @@
 import { startTestCluster } from "@pulsewire/server/msw";
 import { type ClusterLink, linkTo } from "../cluster-link.ts";
+import { shop } from "../shop.ts";
 import { Crew } from "./crew.ts";
 import { Inspector } from "./inspector.ts";
+import { Journeys } from "./journeys.ts";
 import { NodeGroup } from "./node-group.ts";
 import { Tally } from "./tally.ts";
 import { Till } from "./till.ts";
@@ -10,6 +12,7 @@ import { Till } from "./till.ts";
 export interface Demo {
   readonly link: ClusterLink;
   readonly tally: Tally;
+  readonly journeys: Journeys;
   readonly till: Till;
   readonly crew: Crew;
   readonly inspector: Inspector;
@@ -22,12 +25,12 @@ export async function startDemo(): Promise<Demo> {
   const t = await startTestCluster({
     brokers: 2,
     bookies: 5,
+    topics: shop.topics,
     settings: {
       // Another broker takes over after 2 seconds instead of 30.
       metadataStoreSessionTimeoutMillis: 2000,
       // Auto-recovery would remove a dead bookie from the console's grid before the visitor has seen it.
       lostBookieRecoveryDelay: 15,
-      brokerDeduplicationEnabled: true,
       // The cluster keeps the orders of the last minutes for the console, and frees the memory of older ones.
       defaultRetentionTimeInMinutes: 3,
       defaultRetentionSizeInMB: 1,
@@ -44,11 +47,12 @@ export async function startDemo(): Promise<Demo> {
   const bookies = new NodeGroup(t.cluster.bookies.map(({ id }) => ({ id, faults: faults.bookie(id) })));
   const link = linkTo(t, brokers, bookies);
   const tally = new Tally();
-  const till = new Till(client, tally);
-  const crew = new Crew(client, tally);
-  const inspector = new Inspector(client, link, tally);
-  await crew.want({});
+  const journeys = new Journeys();
+  const till = new Till(client, tally, journeys);
+  const crew = new Crew(client, tally, journeys);
+  const inspector = new Inspector(client, link, tally, journeys);
+  await crew.adjust();
   void till.run();
-  void inspector.run();
-  return { link, tally, till, crew, inspector, brokers, bookies };
+  inspector.start();
+  return { link, tally, journeys, till, crew, inspector, brokers, bookies };
 }

@@ -1,55 +1,56 @@
 import { defineTopic, type Message, MessageId, type PulsarClient, type Reader } from "@pulsewire/client";
 import type { InternalStats, TopicStats } from "@pulsewire/client/admin";
 import type { ClusterLink } from "../cluster-link.ts";
-import { type Order, schema } from "../shop.ts";
+import { shop } from "../shop.ts";
+import type { Order } from "./contract.ts";
+import type { Journeys } from "./journeys.ts";
 import { pause } from "./pause.ts";
+import { type Placement, placementIn } from "./placement.ts";
 import type { Position, Progress, Tally } from "./tally.ts";
 
 const TOPIC_PATH = "/admin/v2/persistent/public/default/orders";
 const INTERVAL_MS = 500;
 
-const deadLetters = defineTopic("orders-billing-DLQ", { schema });
+const deadLetters = defineTopic("orders-billing-DLQ", { schema: shop.topics.orders.schema });
 
-interface Report extends Progress {
-  /** The ids of the broker that owns the topic, and of the bookies that store its new entries. */
-  readonly busyNodes: readonly string[];
-}
-
-/** Keeps asking the cluster where the orders are, and tells the tally. */
+/** Keeps asking the cluster where the topic and the orders are, and tells the tally and the journeys. */
 export class Inspector {
-  /** The nodes that served the topic when the cluster last answered. */
-  busyNodes: readonly string[] = [];
+  /** Undefined while no broker answers for the topic. */
+  placement: Placement | undefined;
   readonly #client: PulsarClient;
   readonly #link: ClusterLink;
   readonly #tally: Tally;
+  readonly #journeys: Journeys;
   #letters: Reader<Order> | undefined;
 
-  constructor(client: PulsarClient, link: ClusterLink, tally: Tally) {
+  constructor(client: PulsarClient, link: ClusterLink, tally: Tally, journeys: Journeys) {
     this.#client = client;
     this.#link = link;
     this.#tally = tally;
+    this.#journeys = journeys;
   }
 
-  async run(): Promise<never> {
-    for (;;) {
-      // A cluster that does not answer proves nothing, so the last findings stay.
-      const report = await this.#tally.check(() => this.#read()).catch(() => undefined);
-      this.busyNodes = report?.busyNodes ?? this.busyNodes;
-      await pause(INTERVAL_MS);
-    }
+  /** Starts two loops, so that the placement stays current while the dead letters cannot be read. */
+  start(): void {
+    void repeat(async () => {
+      this.placement = await this.#journeys.locate(() => this.#readPlacement()).catch(() => undefined);
+    });
+    // A cluster that does not answer proves nothing, so the last counts stay.
+    void repeat(() => this.#tally.check(() => this.#readProgress()).catch(() => undefined));
   }
 
-  async #read(): Promise<Report> {
-    const { ownerBroker = "" } = await this.#get<TopicStats>("stats");
-    const { lastConfirmedEntry, cursors, ledgers } = await this.#get<InternalStats>("internalStats?metadata=true");
+  async #readPlacement(): Promise<Placement> {
+    return placementIn(await this.#get<TopicStats>("stats"), await this.#get("internalStats?metadata=true"));
+  }
+
+  async #readProgress(): Promise<Progress> {
+    const { lastConfirmedEntry, cursors } = await this.#get<InternalStats>("internalStats");
     // A worker stores a dead letter before it acknowledges the order. If the letters were read before the cursor, an
     // order that moves in between would seem lost.
     await this.#readLetters();
-    const [, ensemble = ""] = /ensembles=\{.*?\[([^\]]*)\]\}/.exec(String(ledgers.at(-1)?.metadata)) ?? [];
     return {
       lastEntry: positionIn(lastConfirmedEntry),
       finishedUpTo: cursors.billing && positionIn(cursors.billing.markDeletePosition),
-      busyNodes: [ownerBroker, ...ensemble.split(", ")],
     };
   }
 
@@ -67,8 +68,17 @@ export class Inspector {
     });
     while (await this.#letters.hasMessageAvailable()) {
       const id = orderIdOf(await this.#letters.readNext());
-      if (id !== undefined) this.#tally.deadLettered(id);
+      if (id === undefined) continue;
+      this.#tally.deadLettered(id);
+      this.#journeys.deadLettered(id);
     }
+  }
+}
+
+async function repeat(read: () => Promise<void>): Promise<never> {
+  for (;;) {
+    await read();
+    await pause(INTERVAL_MS);
   }
 }
 

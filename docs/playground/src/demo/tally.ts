@@ -15,6 +15,7 @@ export interface Counts {
   /** Orders that the broker has confirmed to the shop. */
   readonly sent: number;
   readonly handled: number;
+  /** Orders that wait in the shop or in the subscription. */
   readonly waiting: number;
   readonly dead: number;
   /** How often a worker has charged an order that was already finished. */
@@ -41,7 +42,12 @@ export class Tally {
   get counts(): Counts {
     const open = { sending: 0, waiting: 0, lost: 0 };
     for (const { state } of this.#open.values()) open[state]++;
-    return { ...this.#totals, waiting: open.waiting, lost: open.lost };
+    return { ...this.#totals, waiting: open.sending + open.waiting, lost: open.lost };
+  }
+
+  /** The number of orders that no broker has confirmed yet. */
+  get unsent(): number {
+    return this.#lastId - this.#totals.sent;
   }
 
   /** Whether the shop must wait, so that the memory of the page stays bounded. */
@@ -73,15 +79,13 @@ export class Tally {
   }
 
   /** Compares the confirmed orders with a report, which `read` must request after this call. */
-  async check<Report extends Progress>(read: () => Promise<Report>): Promise<Report> {
+  async check(read: () => Promise<Progress>): Promise<void> {
     const confirmed = [...this.#open.values()].filter(({ state }) => state !== "sending");
-    const report = await read();
-    const { lastEntry, finishedUpTo } = report;
+    const { lastEntry, finishedUpTo } = await read();
     for (const order of confirmed) {
       order.position ??= lastEntry;
       order.state = finishedUpTo !== undefined && isAfter(order.position, finishedUpTo) ? "waiting" : "lost";
     }
-    return report;
   }
 }
 

@@ -1,12 +1,16 @@
 import type { MessageId, PulsarClient } from "@pulsewire/client";
-import { type Order, placeOrder } from "../shop.ts";
+import { shop } from "../shop.ts";
+import type { Order } from "./contract.ts";
+import type { Journeys } from "./journeys.ts";
 import { pause } from "./pause.ts";
 import type { Tally } from "./tally.ts";
 
-const CUSTOMERS = ["Ada", "Brian", "Edsger", "Grace", "Ken", "Leslie", "Radia"];
+export const CUSTOMERS: readonly string[] = ["Ada", "Ben", "Eva", "Ian", "Ken", "Leo", "Mia"];
 const ITEMS = ["apples", "bread", "cheese", "olives", "tea"];
 const INTERVAL_MS = 500;
-const QUEUED_MAX = 20;
+const QUEUED_MAX = 30;
+/** The ordinary orders leave room for those of the visitor. */
+const ORDINARY_QUEUED_MAX = 12;
 
 /**
  * Sends the orders one at a time, and each until the broker confirms it. If a later sequence id overtook a failed one,
@@ -17,41 +21,50 @@ export class Till {
   problem: string | undefined;
   readonly #client: PulsarClient;
   readonly #tally: Tally;
+  readonly #journeys: Journeys;
   #queue: Promise<unknown> = Promise.resolve();
   #queued = 0;
   #last: Order | undefined;
 
-  constructor(client: PulsarClient, tally: Tally) {
+  constructor(client: PulsarClient, tally: Tally, journeys: Journeys) {
     this.#client = client;
     this.#tally = tally;
+    this.#journeys = journeys;
   }
 
   /** Sends ordinary orders for as long as the page is open. */
   async run(): Promise<never> {
     for (;;) {
-      if (this.#hasRoom) await this.order({});
+      if (this.#hasRoom && this.#queued < ORDINARY_QUEUED_MAX) void this.order({});
       await pause(INTERVAL_MS);
     }
   }
 
   /** Sends a new order. Rejects if too many orders are waiting. */
-  order(wishes: Partial<Pick<Order, "item" | "card">>): Promise<Order> {
+  async order(wishes: Partial<Pick<Order, "item" | "card">>): Promise<Order> {
+    this.#requireRoom();
+    const id = this.#tally.begin();
     return this.#inTurn(async () => {
-      const id = this.#tally.begin();
       const customer = CUSTOMERS[id % CUSTOMERS.length] as string;
       const order = { id, customer, item: ITEMS[id % ITEMS.length] as string, card: "valid", ...wishes };
+      this.#journeys.sending(id);
       const receipt = await this.#send(order);
-      this.#tally.confirmed(id, receipt.isDuplicate ? undefined : receipt);
+      const position = receipt.isDuplicate ? undefined : receipt;
+      this.#tally.confirmed(id, position);
+      this.#journeys.confirmed(id, position);
       this.#last = order;
       return order;
     });
   }
 
   /** Sends the latest order again. Call it after `run`. Rejects if too many orders are waiting. */
-  repeat(): Promise<{ order: Order; isDropped: boolean }> {
+  async repeat(): Promise<{ order: Order; isDropped: boolean }> {
+    this.#requireRoom();
     return this.#inTurn(async () => {
       const order = this.#last as Order;
-      return { order, isDropped: (await this.#send(order)).isDuplicate };
+      const { isDuplicate } = await this.#send(order);
+      if (isDuplicate) this.#journeys.dropped(order.id);
+      return { order, isDropped: isDuplicate };
     });
   }
 
@@ -59,8 +72,11 @@ export class Till {
     return this.#queued < QUEUED_MAX && !this.#tally.isFull;
   }
 
-  async #inTurn<T>(send: () => Promise<T>): Promise<T> {
-    if (!this.#hasRoom) throw new Error("Too many orders are waiting. Restart the dead nodes, or add a worker.");
+  #requireRoom(): void {
+    if (!this.#hasRoom) throw new Error("Too many orders are waiting. Restart the dead nodes, or start a worker.");
+  }
+
+  #inTurn<T>(send: () => Promise<T>): Promise<T> {
     this.#queued++;
     const sending = this.#queue.then(send).finally(() => this.#queued--);
     this.#queue = sending;
@@ -70,7 +86,7 @@ export class Till {
   async #send(order: Order): Promise<MessageId> {
     for (;;) {
       try {
-        const receipt = await placeOrder(this.#client, order);
+        const receipt = await shop.placeOrder(this.#client, order);
         this.problem = undefined;
         return receipt;
       } catch (error) {

@@ -1,6 +1,6 @@
 import { element } from "./elements.ts";
 
-const TOKEN = /(\/\/.*|"[^"\n]*"|\b(?:const|export|from|function|if|import|interface|new|return|throw|type(?= \w))\b)/;
+const TOKEN = /(\/\/.*|"[^"\n]*"|\b(?:const|export|true)\b)/;
 
 /** Returns the parts of a TypeScript file, with classes for comments, strings and keywords. */
 export function highlight(source: string): (Node | string)[] {

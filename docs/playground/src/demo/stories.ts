@@ -1,0 +1,141 @@
+// The sentences below the diagram. Each is derived from what the cluster and the workers have reported.
+import type { SubscriptionType } from "@pulsewire/client";
+import type { Worker } from "./crew.ts";
+import type { Demo } from "./demo.ts";
+import { nameOf } from "./scene.ts";
+import { CUSTOMERS } from "./till.ts";
+
+/** Returns the sentence about an action. It is asked again, until it returns no `Pending`. */
+export type Story = () => string | Pending;
+
+/** A sentence about an action whose effect is not complete yet. */
+interface Pending {
+  readonly soFar: string;
+}
+
+const ENSEMBLE_SIZE = 3;
+/** The shop sends two orders per second, so these numbers of unsent orders mean a short and a long stop. */
+const UNSENT = { short: 2, long: 10 };
+
+const list = new Intl.ListFormat("en-GB");
+const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Call this right after the broker was killed or restarted. `wasOwner` is what the diagram showed before. */
+export function brokerStory({ brokers, inspector }: Demo, id: string, wasOwner: boolean): Story {
+  const name = capitalized(nameOf("broker", id));
+  const isDead = brokers.dead.has(id);
+  return () => {
+    if (brokers.living === 0) return `${name} is dead, and no broker is left to own the topic.`;
+    const owner = inspector.placement?.owner;
+    if (owner === undefined || brokers.dead.has(owner)) {
+      return {
+        soFar: `${name} is ${isDead ? "dead" : "back"}, and the orders wait until the topic has an owner again.`,
+      };
+    }
+    const other = nameOf("broker", owner);
+    if (!isDead) return `${name} is back, and ${owner === id ? "owns the topic" : `the topic stays on ${other}`}.`;
+    if (wasOwner) return `${name} is dead, so the topic has moved to ${other}.`;
+    return `${name} is dead, but nothing had to move, because ${other} owns the topic.`;
+  };
+}
+
+/** Call this right after the bookie was killed or restarted. `before` is the ensemble that the diagram showed before. */
+export function bookieStory({ bookies, inspector }: Demo, id: string, before: readonly string[]): Story {
+  const name = capitalized(nameOf("bookie", id));
+  const isDead = bookies.dead.has(id);
+  return () => {
+    const ensemble = inspector.placement?.ensemble;
+    if (!isDead) {
+      if (ensemble?.includes(id)) return `${name} is back, and belongs to the ledger's ensemble.`;
+      const isWhole = ensemble?.every((bookie) => !bookies.dead.has(bookie));
+      return isWhole ? `${name} is back as a spare, so nothing had to move.` : { soFar: `${name} is back.` };
+    }
+    if (bookies.living < ENSEMBLE_SIZE) return `${name} is dead, and too few bookies are left for three copies.`;
+    if (ensemble === undefined || ensemble.includes(id)) {
+      return { soFar: `${name} is dead, and the ledger has not replaced it yet.` };
+    }
+    if (!before.includes(id)) return `${name} is dead, but the open ledger does not use it, so its ensemble stays.`;
+    const added = ensemble.filter((bookie) => !before.includes(bookie)).map((bookie) => nameOf("bookie", bookie));
+    return `${name} is dead, so the ensemble has changed, and new copies go to ${list.format(added)}.`;
+  };
+}
+
+/** Call this right after the worker was started. */
+export function startedWorkerStory({ crew, inspector, tally }: Demo, worker: Worker): Story {
+  const { name } = worker;
+  const roundEnd = tally.counts.handled + CUSTOMERS.length;
+  return () => {
+    if (!crew.isSettled) return { soFar: `${name} is joining the subscription.` };
+    if (worker.isRejected) return rejection([worker]);
+    // The outcome is known when each customer has ordered once more.
+    if (tally.counts.handled < roundEnd) return { soFar: `${name} has joined the subscription.` };
+    const taken = crew.customersOf(worker);
+    if (taken.length > 0) return `${name} has joined, and got the latest orders of ${list.format(taken)}.`;
+    const { activeWorker = name } = inspector.placement ?? {};
+    return `${name} has joined${activeWorker === name ? ", but" : " as a standby, so"} no customer has moved to it.`;
+  };
+}
+
+/** Call this right after the worker was killed. `customers` are those that the diagram showed on it before. */
+export function killedWorkerStory({ crew }: Demo, { name }: Worker, customers: readonly string[]): Story {
+  return () => {
+    if (!crew.isSettled) return { soFar: `${name} is leaving the subscription.` };
+    if (crew.workers.every(({ open }) => !open)) return `${name} is dead, and no worker is left to take its orders.`;
+    if (customers.length === 0) return `${name} is dead, but it had no customers, so nothing had to move.`;
+    const moves = crew.workers.flatMap((heir) => {
+      const moved = customers.filter((customer) => crew.keys.get(customer) === heir);
+      return moved.length === 0 ? [] : [`of ${list.format(moved)} to ${heir.name}`];
+    });
+    if (moves.length === 0) return { soFar: `${name} is dead, and its customers have not ordered again yet.` };
+    const sentence = `${name} is dead, so the broker has given the orders ${moves.join(", and those ")}.`;
+    return customers.every((customer) => crew.keys.has(customer)) ? sentence : { soFar: sentence };
+  };
+}
+
+const SHARING: Record<SubscriptionType, string> = {
+  Exclusive: "allows only one worker",
+  Failover: "gives all orders to one worker while the others stand by",
+  Shared: "deals the orders out to all workers",
+  Key_Shared: "keeps each customer with one worker",
+};
+
+export function typeStory({ crew }: Demo): Story {
+  return () => {
+    if (!crew.isSettled) return { soFar: `The workers are subscribing again, as ${crew.type}.` };
+    const rejected = crew.workers.filter(({ isRejected }) => isRejected);
+    if (rejected.length > 0) return rejection(rejected);
+    const start = crew.workers.some(({ open }) => open) ? "The subscription is now" : "The next worker subscribes as";
+    return `${start} ${crew.type}, which ${SHARING[crew.type]}.`;
+  };
+}
+
+function rejection(workers: readonly Worker[]): string {
+  const names = list.format(workers.map(({ name }) => name));
+  return `The broker has rejected ${names} with ConsumerBusy, because Exclusive ${SHARING.Exclusive}.`;
+}
+
+export function failureStory({ journeys }: Demo, orderId: number): Story {
+  return () => {
+    const failure = journeys.failures.get(orderId);
+    if (failure === undefined) return { soFar: `Order ${orderId} has an expired card, and waits for a worker.` };
+    const { attempts, worker, isDeadLetter } = failure;
+    if (isDeadLetter) return `Order ${orderId} has failed ${attempts} times, and is now a dead letter.`;
+    return { soFar: `Order ${orderId} has an expired card, so attempt ${attempts} has failed on ${worker}.` };
+  };
+}
+
+/** Returns why orders are waiting, and how to go on. Returns an empty string if nothing is in their way. */
+export function obstacleOf({ brokers, bookies, crew, tally, till }: Demo): string {
+  if (brokers.living === 0) return "All brokers are dead, so the orders wait in the shop. Restart a broker to go on.";
+  // With three living bookies, a new owner can still lack the two copies that it needs to recover the old ledger.
+  const unsentMax = bookies.living < ENSEMBLE_SIZE ? UNSENT.short : UNSENT.long;
+  if (bookies.dead.size > 1 && tally.unsent >= unsentMax) {
+    return "Too many bookies are dead, so the orders wait in the shop. Restart bookies to go on.";
+  }
+  if (tally.isFull) return "The shop has paused, because too many orders are open. Start a worker, or reload the page.";
+  if (crew.workers.every(({ wish }) => wish !== "running")) {
+    return "No worker is running, so the orders wait in the subscription. Start a worker to go on.";
+  }
+  if (till.problem !== undefined) return `The shop keeps trying to send an order. ${till.problem}`;
+  return crew.problem === undefined ? "" : `A worker keeps trying to subscribe. ${crew.problem}`;
+}

@@ -1,0 +1,51 @@
+import type { Demo } from "../demo/demo.ts";
+import { obstacleOf, type Story } from "../demo/stories.ts";
+import { byId, fill } from "./elements.ts";
+
+/** The title of each guide, and its path below `guides`. */
+const GUIDES = {
+  Faults: "faults",
+  "Failing brokers": "faults#brokers",
+  "Failing bookies": "faults#bookies",
+  "Several workers": "consuming#several-workers",
+  "Subscription types": "consuming#subscription-types",
+  "Dead letters": "services#dead-letters",
+  Deduplication: "sending#deduplication",
+  "The web console": "console#messages",
+} as const;
+
+export type Guide = keyof typeof GUIDES;
+
+/** The text below the diagram: what the latest action has caused, and what keeps the orders waiting. */
+export class Caption {
+  readonly #demo: Demo;
+  #story: Story | undefined;
+
+  constructor(demo: Demo) {
+    this.#demo = demo;
+    void this.tell(
+      "Faults",
+      () => () => "Click a broker, a bookie or a worker to kill it, and watch where the orders go.",
+    );
+  }
+
+  /** Runs an action, and tells its story until the next action begins. */
+  async tell(guide: Guide, act: () => Story | Promise<Story>): Promise<void> {
+    const waiting: Story = () => ({ soFar: "Waiting for the cluster …" });
+    this.#story = waiting;
+    fill("guide", guide);
+    byId("guide").setAttribute("href", `../guides/${GUIDES[guide]}`);
+    const story = await (async () => act())().catch((error: Error) => () => error.message);
+    if (this.#story !== waiting) return;
+    this.#story = story;
+    this.refresh();
+  }
+
+  refresh(): void {
+    fill("problem", obstacleOf(this.#demo));
+    const sentence = this.#story?.();
+    if (sentence === undefined) return;
+    if (typeof sentence === "string") this.#story = undefined;
+    fill("story", typeof sentence === "string" ? sentence : sentence.soFar);
+  }
+}
