@@ -347,6 +347,23 @@ it("loses nothing when bookies die", async () => {
   expect(await page.locator("#problem").textContent()).toBe("");
 });
 
+it("shows no owner while a broker cannot load the topic, and goes on when the bookies are back", async () => {
+  const { sees, flows, nodes, toggle, toggleAll } = await open();
+  await flows();
+  const [owner] = await nodes("broker", "in-use");
+  await toggleAll("bookie", "in-use");
+  await sees("Too many bookies are dead");
+  await toggle(owner);
+  await sees("the orders wait until the topic has an owner again");
+  await toggle(owner);
+  await sees("is back, and the orders wait");
+  await sees("no answer");
+  expect(await nodes("broker", "in-use")).toEqual([]);
+  await toggleAll("bookie", "dead");
+  await flows();
+  await eventually(() => nodes("broker", "in-use")).toHaveLength(1);
+});
+
 it("recovers from many fast clicks on all controls", async () => {
   const { page, flows, crew } = await open();
   await flows();
@@ -389,7 +406,7 @@ it.each(["../../x", "//example.invalid/", "%2e%2e/x", "<img src=x>"])(
   "keeps the view %s inside the console",
   async (view) => {
     const { frame } = await open(undefined, `?${new URLSearchParams({ view })}`);
-    await frame.getByRole("button", { name: "Menu" }).waitFor();
+    await frame.getByRole("main").waitFor();
     expect(await frame.locator("body").evaluate(() => location.href)).toContain(`${site().url}console/`);
   },
 );

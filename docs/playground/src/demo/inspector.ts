@@ -10,6 +10,7 @@ import type { Position, Progress, Tally } from "./tally.ts";
 
 const TOPIC_PATH = "/admin/v2/persistent/public/default/orders";
 const INTERVAL_MS = 500;
+const ANSWER_MS_MAX = 1500;
 
 const deadLetters = defineTopic("orders-billing-DLQ", { schema: shop.topics.orders.schema });
 
@@ -33,7 +34,12 @@ export class Inspector {
   /** Starts two loops, so that the placement stays current while the dead letters cannot be read. */
   start(): void {
     void repeat(async () => {
+      // A request waits for as long as a new owner cannot load the topic. The former placement is then no longer true.
+      const expiry = setTimeout(() => {
+        this.placement = undefined;
+      }, ANSWER_MS_MAX);
       this.placement = await this.#journeys.locate(() => this.#readPlacement()).catch(() => undefined);
+      clearTimeout(expiry);
     });
     // A cluster that does not answer proves nothing, so the last counts stay.
     void repeat(() => this.#tally.check(() => this.#readProgress()).catch(() => undefined));
