@@ -86,7 +86,7 @@ function visitorOf(page: Page) {
       return () => seen.jsonValue();
     },
     count: async (name: string) => (await counts())[name] as number,
-    click: (name: string) => page.getByRole("button", { name, exact: true }).click(),
+    click: (name: string | RegExp) => page.getByRole("button", { name, exact: true }).click(),
     sees: (text: string | RegExp) => page.getByText(text).first().waitFor(),
     /** Returns the subscription's type once for each of its consumers. */
     async crew() {
@@ -219,11 +219,11 @@ it("moves the customers of a killed worker to the other one, and back after its 
   await eventually(async () => [...(await customers(1)), ...(await customers(2))].length).toBe(7);
   const before = await customers(2);
   const names = new Intl.ListFormat("en-GB").format(before);
-  await click("Kill worker-2");
+  await click(/^Kill worker-2/);
   await sees(`worker-2 is dead, so the broker has given the orders of ${names} to worker-1.`);
   await eventually(() => customers(1)).toHaveLength(7);
   expect(await crew()).toEqual(["Key_Shared"]);
-  await click("Restart worker-2");
+  await click(/^Restart worker-2/);
   await sees(`worker-2 has joined, and got the latest orders of ${names}.`);
 });
 
@@ -272,11 +272,11 @@ it("gives the orders to the workers as each subscription type does, and makes de
     await eventually(async () => (await charges()).filter((text, i) => text !== before[i])).toHaveLength(busy);
   }
   await frame.getByText("the card has expired").first().waitFor();
-  await click("Start worker-3");
+  await click(/^Start worker-3/);
   await sees("rejected worker-3 with ConsumerBusy");
   await flows();
   expect(await crew()).toEqual(["Exclusive"]);
-  await click("Kill worker-1");
+  await click(/^Kill worker-1/);
   await eventually(() => nodes("worker", "in-use")).toEqual(["worker-2"]);
   await page.getByLabel("Shared", { exact: true }).check();
   await eventually(crew).toEqual(["Shared", "Shared"]);
@@ -389,7 +389,7 @@ it("counts skipped orders as lost, and those that a rewind brings back as handle
   expect(await post(`${BILLING}/skip/3`)).toBe(204);
   await eventually(counts).toMatchObject({ lost: 3, handled });
   expect(await post(`${BILLING}/resetcursor/0`)).toBe(204);
-  await click("Restart worker-1");
+  await click(/^Restart worker-1/);
   await flows();
   expect(await counts()).toMatchObject({ lost: 0, repeated: handled });
 });

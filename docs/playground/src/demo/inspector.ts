@@ -1,4 +1,4 @@
-import { defineTopic, type Message, MessageId, type PulsarClient, type Reader } from "@pulsewire/client";
+import { defineTopic, type Message, MessageId, type PulsarClient, type Reader, type Schema } from "@pulsewire/client";
 import type { InternalStats, TopicStats } from "@pulsewire/client/admin";
 import type { ClusterLink } from "../cluster-link.ts";
 import { shop } from "../shop.ts";
@@ -12,7 +12,7 @@ const TOPIC_PATH = "/admin/v2/persistent/public/default/orders";
 const INTERVAL_MS = 500;
 const ANSWER_MS_MAX = 1500;
 
-const deadLetters = defineTopic("orders-billing-DLQ", { schema: shop.topics.orders.schema });
+const deadLetters = defineTopic("orders-billing-DLQ", { schema: shop.topics.orders.schema as Schema<Order> });
 
 /** Keeps asking the cluster where the topic and the orders are, and tells the tally and the journeys. */
 export class Inspector {

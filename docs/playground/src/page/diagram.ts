@@ -45,18 +45,14 @@ function showCount(id: string, count: number): void {
 function buttonFor({ id, kind, name }: NodeState): HTMLElement {
   const part = (className: string): HTMLElement =>
     Object.assign(element("span", className), { id: `${className}-${id}` });
-  const button = element("button", `node ${kind}`, element("b", "", name), part("detail"), part("action"));
+  const button = element("button", `node ${kind}`, part("action"), element("b", "", name), part("detail"));
   if (kind === "worker") button.append(part("charges"));
-  button.setAttribute("aria-describedby", `detail-${id}`);
   return Object.assign(button, { id: `at-${id}`, type: "button" });
 }
 
-function showNode({ id, name, state, detail }: NodeState): void {
+function showNode({ id, state, detail }: NodeState): void {
   fill(`detail-${id}`, detail);
-  const button = placeOf(id);
-  if (button.dataset.state === state) return;
-  button.dataset.state = state;
-  button.setAttribute("aria-label", `${ACTIONS[state]} ${name}`);
+  placeOf(id).dataset.state = state;
   fill(`action-${id}`, ACTIONS[state]);
 }
 
