@@ -170,9 +170,13 @@ it("draws what the admin API reports, before and after a broker and a bookie are
     await flows();
     const facts = await reported();
     await eventually(drawn).toEqual(facts);
-    const first = (await counts()).sent + 1;
     const dots = await watchDots();
-    const hopsOfFirst = async () => (await dots()).filter(({ order }) => order === String(first));
+    const { sent } = await counts();
+    const hopsOfFirst = async () => {
+      const all = await dots();
+      const first = all.find(({ from, order }) => from === "shop" && Number(order) > sent);
+      return all.filter(({ order }) => order === first?.order);
+    };
     await eventually(hopsOfFirst).toMatchObject([
       { from: "shop", to: facts.owners[0] },
       { from: facts.owners[0], to: "subscription" },
