@@ -206,6 +206,8 @@ it("draws what the admin API reports, before and after a broker and a bookie are
   await sees(`Bookie ${port(spareBookie)} is dead, but the open ledger does not use it`);
   const victim = moved.ensemble[2];
   await toggle(victim);
+  // Two copies confirm an order, so orders can flow before the ledger has replaced the bookie.
+  await sees("so the ensemble has changed");
   const changed = await compare();
   const added = changed.ensemble.filter((id) => !moved.ensemble.includes(id));
   expect(added).toHaveLength(1);

@@ -55,6 +55,9 @@ export function bookieStory({ bookies, inspector }: Demo, id: string, before: re
       return { soFar: `${name} is dead, and the ledger has not replaced it yet.` };
     }
     if (!before.includes(id)) return `${name} is dead, but the open ledger does not use it, so its ensemble stays.`;
+    if (ensemble.some((bookie) => bookies.dead.has(bookie))) {
+      return { soFar: `${name} is dead, and the ledger is still looking for living bookies.` };
+    }
     const added = ensemble.filter((bookie) => !before.includes(bookie)).map((bookie) => nameOf("bookie", bookie));
     return `${name} is dead, so the ensemble has changed, and new copies go to ${list.format(added)}.`;
   };
