@@ -2,7 +2,7 @@
 import { isBytes } from "@pulsewire/runtime";
 import { collectionData } from "../json/differences.ts";
 import { shapesIn } from "./alternatives.ts";
-import { isPlain } from "./payload-value.ts";
+import { isPlain, takes } from "./payload-value.ts";
 import type { ObjectShape, Shape, ShapeField, UnionShape } from "./shape.ts";
 
 /** Gets the place of such a text, such as `cards[].number`. It is empty for the whole value. */
@@ -11,7 +11,7 @@ export type OnKeptText = (field: string) => void;
 export type KeptTexts = (stored: unknown, validated: unknown, onKept: OnKeptText) => void;
 
 /**
- * Returns `undefined` if the validator changes no value. The places have only the names that the shape declares, because
+ * Returns `undefined` if the validator changes no text. The places have only the names that the shape declares, because
  * the keys of a dictionary are data.
  */
 export function keptTexts(shape: Shape): KeptTexts | undefined {
@@ -30,14 +30,16 @@ export function keptTexts(shape: Shape): KeptTexts | undefined {
     const isList = Array.isArray(given);
     // If a transform has added or removed items, their indexes no longer match.
     if (isList ? given.length !== (made as unknown[]).length : !isPlain(given)) return;
-    for (const key in given) {
-      if (!isList && !suspects.has(key) && names.has(key)) continue;
+    const compareAt = (key: string | number, place: string | undefined): void => {
       const part: unknown = given[key as never];
-      // A transform can return a getter, which may throw.
-      const result: unknown = Object.getOwnPropertyDescriptor(made, key)?.value;
-      if (result === part) continue;
-      compare(part, result, isList ? `${field}[]` : `${field && `${field}.`}${names.has(key) ? key : "*"}`, onKept);
-    }
+      if (typeof part !== "string" && typeof part !== "object") return;
+      // A transform can return an object with a getter, which may throw.
+      const result: unknown = isList ? made[key as never] : Object.getOwnPropertyDescriptor(made, key)?.value;
+      if (result === part || typeof result !== typeof part) return;
+      compare(part, result, place ?? `${field && `${field}.`}${names.has(key as string) ? key : "*"}`, onKept);
+    };
+    if (isList) for (let index = 0, place = `${field}[]`; index < given.length; index++) compareAt(index, place);
+    else for (const key in given) if (suspects.has(key) || !names.has(key)) compareAt(key, undefined);
   }
 
   return (stored, validated, onKept) => {
@@ -49,8 +51,10 @@ export function keptTexts(shape: Shape): KeptTexts | undefined {
   };
 }
 
+/** Returns whether the validator can replace a value that is or contains a text. */
 function canChange(shape: Shape): boolean {
-  return shape.kind === "hidden" || (shape as UnionShape).mark !== undefined;
+  const isMarked = shape.kind === "hidden" || (shape as UnionShape).mark !== undefined;
+  return isMarked && shapesIn(shape).some((part) => takes(part, "string"));
 }
 
 function fieldsIn(shape: Shape): ShapeField[] {
