@@ -142,7 +142,7 @@ it("shows the code that runs, from its event on, and links each kind of control 
   for (const link of links) {
     const [path, anchor] = link.split("#");
     const guide = readFileSync(join(root, "docs/playground", `${path}.md`), "utf8");
-    expect(guide.toLowerCase().replaceAll(" ", "-")).toContain(`#-${anchor}\n`);
+    expect(guide.toLowerCase().replace(/[()]/g, "").replaceAll(" ", "-")).toContain(`#-${anchor}\n`);
   }
 });
 

@@ -9,7 +9,7 @@ const GUIDES = {
   "Failing bookies": "faults#bookies",
   "Several workers": "consuming#several-workers",
   "Subscription types": "consuming#subscription-types",
-  "Dead letters": "services#dead-letters",
+  "Dead letters": "services#dead-letters-dlq",
   Deduplication: "sending#deduplication",
   "The web console": "console#messages",
 } as const;

@@ -27,6 +27,8 @@ export function connectControls(demo: Demo, caption: Caption, show: (view: strin
     placeOf(node.id).onclick = action(VIEWS.brokers, "Failing brokers", async () => {
       const wasOwner = inspector.placement?.owner === node.id;
       await brokers.toggle(node);
+      // After a quick restart, the last stats would still name this broker as the owner.
+      if (wasOwner) inspector.placement = undefined;
       return brokerStory(demo, node.id, wasOwner);
     });
   }
