@@ -106,21 +106,18 @@ describe("documentation examples", () => {
     }
   });
 
-  it.each([
-    ["README.md", 2],
-    ["packages/client/README.md", 1],
-  ])("%s starts with a program that runs without a pitfall", async (page, count) => {
-    const blocks = blocksOf(page);
-    expect(blocks).toHaveLength(count);
+  it("the client's README has a program that runs without a pitfall", async () => {
+    const blocks = blocksOf("packages/client/README.md");
     const pitfalls = collectPitfalls();
     await using cluster = await startCluster({ pitfalls: true });
-    expect(await runBlocks(page.replaceAll("/", "-"), blocks.slice(0, 1), cluster)).toEqual(["42 apples"]);
+    expect(await runBlocks("client-README.md", blocks, cluster)).toEqual(["42 apples"]);
     expect(pitfalls).toEqual([]);
   });
 
   it("README.md shows a new message in a page", async () => {
     await using t = await startTestCluster();
-    const [, page = ""] = blocksOf("README.md");
+    const [page, ...others] = blocksOf("README.md");
+    expect(others).toEqual([]);
     const blocks = [
       "const document = { body: {} };",
       "const shown = new Promise((resolve) => { document.body.append = resolve; });",
@@ -138,7 +135,7 @@ describe("documentation examples", () => {
     const paths = /^1\. [\s\S]*?\n\n/m.exec(readFileSync(join(root, "docs/start.md"), "utf8"))?.[0] ?? "";
     const guides = [...paths.matchAll(/\((guides\/\S+\.md)\)/g)].map(([, page]) => `docs/${page}`);
     // The other pages start clusters of their own.
-    const pages = ["docs/start.md", ...guides].filter((page) => blocksOf(page).join().includes("localhost:6650"));
+    const pages = guides.filter((page) => blocksOf(page).join().includes("localhost:6650"));
     expect(pages).toContain("docs/guides/schemas.md");
     await using cluster = await startCluster();
     for (const page of pages) {
@@ -150,7 +147,9 @@ describe("documentation examples", () => {
 
   it("that are copied from an example project are equal to its files", () => {
     const copies = /<!-- (examples\S+) -->\n```\w+\n([\s\S]*?)```/g;
-    const found = MANUAL.flatMap((page) => [...readFileSync(join(root, page), "utf8").matchAll(copies)]);
+    const found = ["README.md", ...MANUAL].flatMap((page) => [
+      ...readFileSync(join(root, page), "utf8").matchAll(copies),
+    ]);
     expect(found.length).toBeGreaterThan(0);
     for (const [, path = "", code] of found) expect(code).toBe(readFileSync(join(root, path), "utf8"));
   });

@@ -29,14 +29,16 @@ start() {
 stop() { kill $!; wait $!; }
 `;
 
-/** Other tests run the blocks of these pages. */
-const TESTED_ELSEWHERE = ["ci", "terminal", "testing-other-languages"].map((name) => `docs/guides/${name}.md`);
+/** Other tests run the blocks of these pages, and those of the README. */
+const TESTED_ELSEWHERE = [
+  "docs/start.md",
+  ...["ci", "terminal", "testing-other-languages"].map((name) => `docs/guides/${name}.md`),
+];
 
 /** Blocks that build, install or measure. They have suites of their own, except for `docker build`. */
 const BUILDING = /^npm (start|install|run (pack|image|bench))\b/m;
 
 const PAGES = [
-  "README.md",
   ...["client", "server", "pulsar-client"].map((name) => `packages/${name}/README.md`),
   ...["docs", "docs/concepts", "docs/guides", "docs/labs", "docs/reference"].flatMap((folder) =>
     readdirSync(join(root, folder)).flatMap((file) => (file.endsWith(".md") ? [`${folder}/${file}`] : [])),

@@ -23,9 +23,12 @@ function testsOf(page: string): string[] {
 
 /** Its test shows a pitfall on purpose. */
 const PITFALLS_PAGE = "docs/guides/pitfalls.md";
-const GUIDES = ["docs/start.md", "docs/guides/testing.md", "docs/guides/test-setups.md", PITFALLS_PAGE];
-const PAGES = ["README.md", "packages/server/README.md", ...GUIDES];
-const BLOCKS = PAGES.flatMap((page) => testsOf(page).map((code, i) => ({ page, block: i + 1, code })));
+const PAGES = ["packages/server/README.md", "docs/guides/testing.md", "docs/guides/test-setups.md", PITFALLS_PAGE];
+const BLOCKS = [
+  ...PAGES.flatMap((page) => testsOf(page).map((code, i) => ({ page, block: i + 1, code }))),
+  // The README and the start page show a copy of this test.
+  { page: "README.md", block: 1, code: 'import "../../examples/start/src/billing.test.ts";' },
+];
 
 vi.setConfig({ testTimeout: 30_000 });
 

@@ -26,10 +26,6 @@ const BACKLOG = `echo '- { topic: orders, subscriptions: [billing], messages: [{
 const read = (topic: string, flags = ""): string => `pulsewire tail ${topic} --from earliest --count 1 ${flags}`;
 
 export const SESSIONS: Readonly<Record<string, Session>> = {
-  "README.md": {
-    steps: [0, ORDER, "pulsewire schema upload payments order.avsc", 1, "cat src/payments.ts"],
-    prints: ["hello", "export const paymentsSchema"],
-  },
   "docs/guides/capacity.md": { steps: [0], prints: ["Loss of a bookie (bookie-loss)"] },
   "docs/guides/durability.md": {
     steps: [

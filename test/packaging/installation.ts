@@ -12,8 +12,19 @@ import { install, newProject, PEERS, tarballs } from "./kit.ts";
 import { MANAGERS, type Manager, nodeOutput, programOf, settingsOf } from "./managers.ts";
 import { compileIn } from "./types.ts";
 
-const README = readFileSync(join(root, "README.md"), "utf8");
-const EXAMPLE = /```[jt]s\n([\s\S]*?)```/.exec(README)?.[1] ?? "";
+const EXAMPLE = `import { defineTopic, PulsarClient, stringSchema } from "@pulsewire/client";
+import { startCluster } from "@pulsewire/server";
+const cluster = await startCluster();
+const client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+const orders = defineTopic("orders", { schema: stringSchema() });
+await client.send(orders, "42 apples", { key: "customer-7" });
+const billing = await client.subscribe({ topic: orders, subscription: "billing", type: "Key_Shared" });
+const message = await billing.receive();
+console.log(message.value);
+await billing.acknowledge(message);
+await client.close();
+await cluster.close();
+`;
 
 /** Uses what needs more than the modules: the native code of a data directory, and the files of the console. */
 const SERVER = `import { PulsarClient, MessageId } from "@pulsewire/client";
@@ -62,7 +73,7 @@ import { test } from "pulsewire/server/vitest";
 test("the fixture has our client", ({ pulsar, expect }) => expect(pulsar.client).toBeInstanceOf(PulsarClient));
 `;
 
-/** Runs the README's example, a data directory, the console and the command in a project that has the packages. */
+/** Runs a first program, a data directory, the console and the command in a project that has the packages. */
 async function use(folder: string, prefix: string, manager: Manager): Promise<void> {
   const { program, exec } = manager;
   for (const [code, expected] of [
@@ -87,7 +98,7 @@ async function installAndUse(manager: Manager, args: readonly string[], prefix: 
 export function testTarballs(): void {
   for (const [name, manager] of Object.entries(MANAGERS)) {
     if (!runsAll && name !== "pnpm") continue;
-    it(`${name} installs the tarballs, and the README's example runs`, () =>
+    it(`${name} installs the tarballs, and a first program runs`, () =>
       installAndUse(manager, tarballs(), "@pulsewire/"));
   }
 }
@@ -100,7 +111,7 @@ export function testGit(): void {
   for (const [name, manager] of Object.entries(MANAGERS)) {
     const { git } = manager;
     if (git === undefined) continue;
-    it(`${name} installs the repository, and the README's example runs`, () =>
+    it(`${name} installs the repository, and a first program runs`, () =>
       installAndUse(manager, git(url()), "pulsewire/"));
   }
 }
@@ -121,8 +132,7 @@ function testCombined(url: () => string): void {
     folder = newProject({ "entries.mjs": ENTRIES, "fixtures.test.mjs": FIXTURES });
     await install([url(), ...PEERS], folder);
   });
-  it("installs the repository, and the README's example runs", () =>
-    use(folder, "pulsewire/", MANAGERS.npm as Manager));
+  it("installs the repository, and a first program runs", () => use(folder, "pulsewire/", MANAGERS.npm as Manager));
   it("all entries load, and no class exists twice", async () => {
     await outputOf(process.execPath, ["entries.mjs"], folder);
     await outputOf(process.execPath, ["node_modules/vitest/vitest.mjs", "run"], folder);

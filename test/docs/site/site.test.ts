@@ -45,11 +45,27 @@ it("the home page leads to the first guide", async () => {
   await page.getByRole("heading", { name: "Start in five minutes" }).waitFor();
 });
 
-it("the home page shows code, the console and an icon", async () => {
+it.each(["light", "dark"])("the first screen of the %s home page has the code and the diagram", async (colorScheme) => {
   const page = await open("/");
-  expect(await page.locator("pre").textContent()).toContain("defineTopic");
-  expect(await page.getByAltText("The web console").evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.emulateMedia({ colorScheme });
+  const diagram = page.locator(`img[src*=diagram-${colorScheme}]`);
+  await diagram.waitFor();
+  await diagram.evaluate((image) => image.decode());
+  expect(await page.getByRole("img", { name: "The diagram" }).count()).toBe(1);
+  for (const shown of [diagram, ...["z.object", ".run("].map((hasText) => page.locator("pre", { hasText }))]) {
+    expect(await shown.evaluate((box) => box.getBoundingClientRect().bottom)).toBeLessThanOrEqual(768);
+    expect(await shown.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+  }
   expect(await page.locator('link[rel="icon"]').count()).toBe(1);
+  await diagram.click();
+  await page.frameLocator("iframe").getByRole("heading", { name: "orders" }).waitFor();
+});
+
+it("the home page fits a phone", async () => {
+  const page = await open("/");
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await page.locator("html").evaluate((html) => html.scrollWidth)).toBe(390);
 });
 
 it("the sidebar has three parts, and opens only the current one", async () => {

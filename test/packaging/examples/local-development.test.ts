@@ -1,9 +1,10 @@
-// Follows the README and the guide "Local development" with the packages as they ship, and looks at the result in Chromium.
+// Follows the README, the start page and "Local development" with the packages as they ship, and looks at the result in Chromium.
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { startTestCluster } from "@pulsewire/server/testing";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { spawnBound } from "../../support/bound-process.ts";
 import { root } from "../../support/bundle.ts";
@@ -64,7 +65,7 @@ class Project {
     return text;
   }
 
-  /** Runs a command line of `pulsewire` in a second terminal. */
+  /** Runs a command line in a second terminal. */
   run(command: string): Promise<string> {
     return outputOf("sh", ["-c", command], this.folder, {
       PULSEWIRE_URL: this.#serviceUrl,
@@ -77,25 +78,43 @@ const LETTER_LINK = /http:\S+-DLQ\S*/;
 
 beforeAll(async () => (runsAll ? pack() : undefined));
 
-it.runIf(runsAll)("the README leads from an empty folder to a dead letter in the console", async () => {
-  const readme = readFileSync(join(root, "README.md"), "utf8");
-  const section = /^## Run your application\n.*?^## /ms.exec(readme)?.[0] ?? "";
-  const [worker = "", scripts = ""] = [...section.matchAll(/```js(?:on)?\n(.*?)```/gs)].map(([, code]) => code);
-  const project = new Project();
-  const dependencies = { "@pulsewire/client": "*", "@pulsewire/server": "*" };
-  writeFileSync(join(project.folder, "package.json"), JSON.stringify({ dependencies, ...JSON.parse(scripts) }));
-  writeFileSync(join(project.folder, "worker.mjs"), worker);
-  await project.install();
-  project.start();
-  await project.prints(/http:\S+console/);
-  await project.run(/`(npx [^`]+ send [^`]+)`/.exec(section)?.[1] ?? "false");
+it.runIf(runsAll).for(["README.md", "docs/start.md"])(
+  "%s leads from an empty folder to another cluster",
+  async (page) => {
+    const text = readFileSync(join(root, page), "utf8");
+    const command = (pattern: string): string => new RegExp(`npx --no-install ${pattern}`).exec(text)?.[0] ?? "false";
+    const project = new Project();
+    const dependencies = { "@pulsewire/client": "*", "@pulsewire/server": "*" };
+    const additions = JSON.parse(/```json\n(.*?)```/s.exec(text)?.[1]);
+    writeFileSync(join(project.folder, "package.json"), JSON.stringify({ dependencies, ...additions }));
+    mkdirSync(join(project.folder, "src"));
+    for (const [, file, code] of text.matchAll(/<!-- examples\/start\/(\S+) -->\n```ts\n(.*?)```/gs))
+      writeFileSync(join(project.folder, file), code);
+    await project.install();
+    for (const [line] of text.matchAll(/^npm install [^.\n]+$/gm)) await project.run(line);
 
-  await using browser = await launchChromium();
-  const page = await browser.newPage();
-  await page.goto(await project.prints(LETTER_LINK));
-  const letter = page.getByRole("region", { name: /^Message \d/ });
-  await expect.poll(() => letter.textContent(), PATIENT).toMatch(/Error: out of stock.*durians/);
-});
+    project.start();
+    await project.prints(/http:\S+console/);
+    await project.run(command("pulsewire send .*plums.*"));
+    await using browser = await launchChromium();
+    const tab = await browser.newPage();
+    await tab.goto(await project.prints(LETTER_LINK));
+    const letter = tab.getByRole("region", { name: /^Message \d/ });
+    await expect.poll(() => letter.textContent(), PATIENT).toMatch(/Error: out of stock.*plums/);
+
+    project.edit("src/billing.ts", '"pears"]', '"pears", "plums"]');
+    await project.prints(/Restarting/);
+    for (const name of ["Return…", "Return 1 letter"]) await tab.getByRole("button", { name }).click();
+    await project.prints(/Ada pays for plums/);
+
+    expect(await project.run(command("vitest run"))).toContain("1 passed");
+
+    await using production = await startTestCluster();
+    await project.run(command("pulsewire apply .*").replace("http://pulsar.example.com:8080", production.adminUrl));
+    expect(await production.admin.subscriptions.list("orders")).toEqual(["billing"]);
+    expect(await production.admin.subscriptions.list("orders-billing-DLQ")).toEqual(["dead-letters"]);
+  },
+);
 
 it.runIf(runsAll)("examples/shop survives edits of its worker and schema, a restart, and a reset", async () => {
   const project = new Project();

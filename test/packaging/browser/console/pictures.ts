@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { launchChromium } from "../../../support/chromium.ts";
 import { startDemoCluster } from "./demo-cluster.ts";
 
-// node --conditions=source --import tsx test/packaging/browser/console/pictures.ts --readme   replaces the picture in the README
-const isReadme = process.argv[2] === "--readme";
-const [folder = "pictures", pattern = ""] = isReadme ? ["docs", "^subscriptions-1280-light"] : process.argv.slice(2);
+// node --conditions=source --import tsx test/packaging/browser/console/pictures.ts --manual   replaces the picture in the manual
+const isManual = process.argv[2] === "--manual";
+const [folder = "pictures", pattern = ""] = isManual ? ["docs", "^subscriptions-1280-light"] : process.argv.slice(2);
 
 /** The pages by the names of their pictures. */
 const PAGES: Readonly<Record<string, string>> = {
@@ -84,11 +84,11 @@ try {
       await page.getByRole("link", { name: "Edit and resend" }).click();
       await page.getByText("The correction goes").waitFor();
     }
-    if (isReadme) await page.waitForTimeout(15_000);
+    if (isManual) await page.waitForTimeout(15_000);
     for (const [width, colorScheme] of looks) {
       await page.setViewportSize({ width, height: 860 });
       await page.emulateMedia({ colorScheme });
-      await page.screenshot({ path: join(folder, isReadme ? "console.png" : `${name}-${width}-${colorScheme}.png`) });
+      await page.screenshot({ path: join(folder, isManual ? "console.png" : `${name}-${width}-${colorScheme}.png`) });
     }
   }
 } finally {

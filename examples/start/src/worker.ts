@@ -1,0 +1,6 @@
+import { PulsarClient } from "@pulsewire/client";
+import { startBilling } from "./billing.js";
+
+const client = new PulsarClient({ serviceUrl: process.env.PULSEWIRE_URL ?? "pulsar://localhost:6650" });
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => client.close({ drain: true }));
+await startBilling(client);

@@ -1,0 +1,48 @@
+// Replaces the pictures of the README and the home page.
+// node --conditions=source --import tsx test/docs/site/pictures.ts
+import { join } from "node:path";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { startBilling } from "../../../examples/start/src/billing.ts";
+import { billing, orders } from "../../../examples/start/src/topics.ts";
+import { root } from "../../support/bundle.ts";
+import { launchChromium } from "../../support/chromium.ts";
+import { startPlaygroundSite } from "./playground-site.ts";
+
+await using browser = await launchChromium();
+
+/** Opens a narrow window, whose text stays readable in a small picture. */
+async function open(url: string, colorScheme: "light" | "dark") {
+  const page = await browser.newPage({ viewport: { width: 1000, height: 600 }, deviceScaleFactor: 1.5, colorScheme });
+  page.setDefaultTimeout(120_000);
+  await page.goto(url);
+  return page;
+}
+
+await using t = await startTestCluster({ topics: [billing] });
+await startBilling(t.client);
+await t.client.send(orders, { customer: "Ada", item: "plums" });
+await t.settle({ untilAcknowledged: true });
+const site = await startPlaygroundSite();
+try {
+  for (const theme of ["light", "dark"] as const) {
+    const playground = await open(site.url, theme);
+    await playground.getByRole("button", { name: "Fail an order" }).dispatchEvent("click");
+    await playground.getByText("is now a dead letter").waitFor();
+    await playground.waitForFunction(() => {
+      const isTravelling = [".dot.copy", ".dot[data-from=shop]"].every((dot) => document.querySelector(dot) !== null);
+      if (isTravelling) for (const animation of document.getAnimations()) animation.pause();
+      return isTravelling;
+    });
+    await playground.locator("#diagram").screenshot({ path: join(root, "docs", `diagram-${theme}.png`) });
+    await playground.close();
+
+    const letters = await open(`${t.adminUrl}/console/topic/messages?topic=orders-billing-DLQ`, theme);
+    await letters.locator(".whole-row").click();
+    await letters.getByRole("button", { name: "Return…" }).waitFor();
+    await letters
+      .getByRole("region", { name: /^Message \d/ })
+      .screenshot({ path: join(root, "docs", `dead-letter-${theme}.png`) });
+  }
+} finally {
+  await site.stop();
+}
