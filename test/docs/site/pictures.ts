@@ -1,9 +1,10 @@
 // Replaces the pictures of the README and the home page.
 // node --conditions=source --import tsx test/docs/site/pictures.ts
 import { join } from "node:path";
-import { startTestCluster } from "@pulsewire/server/testing";
+import { MessageId, PulsarClient } from "@pulsewire/client";
+import { startCluster } from "@pulsewire/server";
 import { startBilling } from "../../../examples/start/src/billing.ts";
-import { billing, orders } from "../../../examples/start/src/topics.ts";
+import { orders } from "../../../examples/start/src/topics.ts";
 import { root } from "../../support/bundle.ts";
 import { launchChromium } from "../../support/chromium.ts";
 import { startPlaygroundSite } from "./playground-site.ts";
@@ -18,15 +19,17 @@ async function open(url: string, colorScheme: "light" | "dark") {
   return page;
 }
 
-await using t = await startTestCluster({ topics: [billing] });
-await startBilling(t.client);
-await t.client.send(orders, { customer: "Ada", item: "plums" });
-await t.settle({ untilAcknowledged: true });
+await using cluster = await startCluster();
+await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+await startBilling(client);
+await client.send(orders, { customer: "Ada", item: "plums" });
+await (await client.createReader({ topic: "orders-billing-DLQ", startMessageId: MessageId.earliest })).readNext();
 const site = await startPlaygroundSite();
 try {
   for (const theme of ["light", "dark"] as const) {
     const playground = await open(site.url, theme);
-    await playground.getByRole("button", { name: "Fail an order" }).dispatchEvent("click");
+    await playground.getByRole("button", { name: "Fail an order" }).click();
+    await playground.mouse.move(0, 0);
     await playground.getByText("is now a dead letter").waitFor();
     await playground.waitForFunction(() => {
       const isTravelling = [".dot.copy", ".dot[data-from=shop]"].every((dot) => document.querySelector(dot) !== null);
@@ -36,12 +39,12 @@ try {
     await playground.locator("#diagram").screenshot({ path: join(root, "docs", `diagram-${theme}.png`) });
     await playground.close();
 
-    const letters = await open(`${t.adminUrl}/console/topic/messages?topic=orders-billing-DLQ`, theme);
+    const letters = await open(`${cluster.adminUrl}/console/topic/messages?topic=orders-billing-DLQ`, theme);
     await letters.locator(".whole-row").click();
     await letters.getByRole("button", { name: "Return…" }).waitFor();
-    await letters
-      .getByRole("region", { name: /^Message \d/ })
-      .screenshot({ path: join(root, "docs", `dead-letter-${theme}.png`) });
+    await letters.setViewportSize({ width: 1200, height: 680 });
+    await letters.evaluate(() => scrollTo(0, 0));
+    await letters.screenshot({ path: join(root, "docs", `dead-letter-${theme}.png`) });
   }
 } finally {
   await site.stop();
