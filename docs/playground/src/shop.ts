@@ -40,7 +40,7 @@ export const shop: Shop = {
       ...billing,
       consumerName,
       type,
-      // These two types need it for dead letters.
+      // Dead letters need a retry topic on these types.
       retryEnable: ["Exclusive", "Failover"].includes(type),
     }),
 

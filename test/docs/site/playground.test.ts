@@ -233,8 +233,13 @@ it("moves the customers of a killed worker to the other one, and back after its 
   await sees(`worker-2 has joined, and got the latest orders of ${names}.`);
 });
 
-it("draws three attempts of a failed order, and its way to the dead letters", async () => {
-  const { page, click, sees, watchDots } = await open();
+it.each([
+  ["Key_Shared", ["failed worker"]],
+  ["Shared", ["retry subscription", "failed worker"]],
+])("draws three attempts of a failed order on %s, and its way to the dead letters", async (type, retry) => {
+  const { page, click, sees, crew, watchDots } = await open();
+  await page.getByLabel(type, { exact: true }).check();
+  await eventually(crew).toEqual([type, type]);
   const dots = await watchDots();
   await click("Fail an order");
   await sees(/Order \d+ has failed 3 times, and is now a dead letter/);
@@ -243,15 +248,7 @@ it("draws three attempts of a failed order, and its way to the dead letters", as
     (await dots())
       .filter(({ order }) => order === id)
       .map(({ kind, to }) => `${kind} ${to.replace(/[-\d.:]+/, "")}`.trim());
-  const attempt = ["failed worker", "retry subscription"];
-  await eventually(hops).toEqual([
-    "order",
-    "order subscription",
-    ...attempt,
-    ...attempt,
-    "failed worker",
-    "retry letters",
-  ]);
+  await eventually(hops).toEqual(["order", "order subscription", "failed worker", ...retry, ...retry, "retry letters"]);
   expect(await page.locator("#letters").textContent()).toBe("1");
 });
 
@@ -357,7 +354,7 @@ it("shows no owner while a broker cannot load the topic, and goes on when the bo
   const { sees, flows, nodes, toggle, toggleAll } = await open();
   await flows();
   const [owner] = await nodes("broker", "in-use");
-  await toggleAll("bookie", "in-use");
+  await toggleAll("bookie", "in-use", "idle");
   await sees("Too many bookies are dead");
   await toggle(owner);
   await sees("the orders wait until the topic has an owner again");

@@ -107,7 +107,7 @@ export class Crew {
       const consumer = await shop.openWorker(this.#client, worker.name, type);
       worker.open = { consumer, type };
       this.problem = undefined;
-      void this.#employ(worker, consumer);
+      void this.#employ(worker, consumer, type);
     } catch (error) {
       const isTaken = (error as { code?: string }).code === "ConsumerBusy" && this.workers.some(({ open }) => open);
       if (!isTaken || type !== "Exclusive") throw error;
@@ -116,9 +116,9 @@ export class Crew {
     }
   }
 
-  async #employ(worker: Worker, consumer: Consumer<Order>): Promise<void> {
+  async #employ(worker: Worker, consumer: Consumer<Order>, type: SubscriptionType): Promise<void> {
     try {
-      await shop.billOrders(consumer, (order) => this.#charge(worker, order));
+      await shop.billOrders(consumer, (order) => this.#charge(worker, type, order));
     } catch (error) {
       console.warn(`${worker.name} has stopped`, error);
     }
@@ -128,11 +128,11 @@ export class Crew {
     await this.adjust();
   }
 
-  #charge(worker: Worker, { id, customer, card }: Order): void {
+  #charge(worker: Worker, type: SubscriptionType, { id, customer, card }: Order): void {
     // A visitor can send any customer from the console.
     if (worker.open !== undefined && CUSTOMERS.includes(customer)) this.keys.set(customer, worker);
     const hasFailed = card === "expired";
-    this.#journeys.called(id, worker.name, hasFailed);
+    this.#journeys.called(id, worker.name, type, hasFailed);
     if (hasFailed) throw new Error("the card has expired");
     this.#tally.charged(id);
     worker.charges++;

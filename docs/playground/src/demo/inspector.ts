@@ -16,13 +16,14 @@ const deadLetters = defineTopic("orders-billing-DLQ", { schema: shop.topics.orde
 
 /** Keeps asking the cluster where the topic and the orders are, and tells the tally and the journeys. */
 export class Inspector {
-  /** Undefined while no broker answers for the topic. */
-  placement: Placement | undefined;
   readonly #client: PulsarClient;
   readonly #link: ClusterLink;
   readonly #tally: Tally;
   readonly #journeys: Journeys;
   #letters: Reader<Order> | undefined;
+  #placement: Placement | undefined;
+  /** Whether the answer that is on its way was requested before `forgetPlacement`. */
+  #isReadOutdated = false;
 
   constructor(client: PulsarClient, link: ClusterLink, tally: Tally, journeys: Journeys) {
     this.#client = client;
@@ -31,14 +32,27 @@ export class Inspector {
     this.#journeys = journeys;
   }
 
+  /** Undefined while no broker answers for the topic. */
+  get placement(): Placement | undefined {
+    return this.#placement;
+  }
+
+  /** Discards the placement until the cluster has answered a new request. */
+  forgetPlacement(): void {
+    this.#placement = undefined;
+    this.#isReadOutdated = true;
+  }
+
   /** Starts two loops, so that the placement stays current while the dead letters cannot be read. */
   start(): void {
     void repeat(async () => {
       // A request waits for as long as a new owner cannot load the topic. The former placement is then no longer true.
       const expiry = setTimeout(() => {
-        this.placement = undefined;
+        this.#placement = undefined;
       }, ANSWER_MS_MAX);
-      this.placement = await this.#journeys.locate(() => this.#readPlacement()).catch(() => undefined);
+      this.#isReadOutdated = false;
+      const placement = await this.#journeys.locate(() => this.#readPlacement()).catch(() => undefined);
+      if (!this.#isReadOutdated) this.#placement = placement;
       clearTimeout(expiry);
     });
     // A cluster that does not answer proves nothing, so the last counts stay.

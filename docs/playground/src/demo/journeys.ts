@@ -1,3 +1,4 @@
+import type { SubscriptionType } from "@pulsewire/client";
 import type { Placement } from "./placement.ts";
 import type { Position } from "./tally.ts";
 
@@ -65,11 +66,14 @@ export class Journeys {
     if (this.#owner !== undefined) this.#add({ orderId, kind: "duplicate", from: "shop", to: [this.#owner] });
   }
 
-  called(orderId: number, worker: string, hasFailed: boolean): void {
+  called(orderId: number, worker: string, type: SubscriptionType, hasFailed: boolean): void {
     const failure = this.failures.get(orderId);
     const earlier = failure?.isDeadLetter ? undefined : failure;
-    if (earlier !== undefined) this.#add({ orderId, kind: "retry", from: earlier.worker, to: ["subscription"] });
-    this.#add({ orderId, kind: hasFailed ? "failed" : "order", from: "subscription", to: [worker] });
+    // On Key_Shared, a failed order waits in its worker. The other types get it from the broker again.
+    const from = type === "Key_Shared" && earlier?.worker === worker ? worker : "subscription";
+    if (earlier !== undefined && from !== worker)
+      this.#add({ orderId, kind: "retry", from: earlier.worker, to: [from] });
+    this.#add({ orderId, kind: hasFailed ? "failed" : "order", from, to: [worker] });
     this.failures.delete(orderId);
     if (hasFailed) this.failures.set(orderId, { worker, attempts: (earlier?.attempts ?? 0) + 1, isDeadLetter: false });
     if (this.failures.size > FAILURES_MAX) this.failures.delete(this.failures.keys().next().value as number);

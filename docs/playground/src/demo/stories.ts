@@ -20,8 +20,8 @@ const UNSENT = { short: 2, long: 10 };
 const list = new Intl.ListFormat("en-GB");
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Call this right after the broker was killed or restarted. `wasOwner` is what the diagram showed before. */
-export function brokerStory({ brokers, inspector }: Demo, id: string, wasOwner: boolean): Story {
+/** Call this right after the broker was killed or restarted. `before` is the owner that the diagram showed, if any. */
+export function brokerStory({ brokers, inspector }: Demo, id: string, before: string | undefined): Story {
   const name = capitalized(nameOf("broker", id));
   const isDead = brokers.dead.has(id);
   return () => {
@@ -34,13 +34,14 @@ export function brokerStory({ brokers, inspector }: Demo, id: string, wasOwner: 
     }
     const other = nameOf("broker", owner);
     if (!isDead) return `${name} is back, and ${owner === id ? "owns the topic" : `the topic stays on ${other}`}.`;
-    if (wasOwner) return `${name} is dead, so the topic has moved to ${other}.`;
+    if (before !== id && before !== owner) return `${name} is dead, and ${other} owns the topic.`;
+    if (before === id) return `${name} is dead, so the topic has moved to ${other}.`;
     return `${name} is dead, but nothing had to move, because ${other} owns the topic.`;
   };
 }
 
-/** Call this right after the bookie was killed or restarted. `before` is the ensemble that the diagram showed before. */
-export function bookieStory({ bookies, inspector }: Demo, id: string, before: readonly string[]): Story {
+/** Call this right after the bookie was killed or restarted. `before` is the ensemble that the diagram showed, if any. */
+export function bookieStory({ bookies, inspector }: Demo, id: string, before: readonly string[] | undefined): Story {
   const name = capitalized(nameOf("bookie", id));
   const isDead = bookies.dead.has(id);
   return () => {
@@ -54,6 +55,7 @@ export function bookieStory({ bookies, inspector }: Demo, id: string, before: re
     if (ensemble === undefined || ensemble.includes(id)) {
       return { soFar: `${name} is dead, and the ledger has not replaced it yet.` };
     }
+    if (before === undefined) return `${name} is dead, and the open ledger does not use it.`;
     if (!before.includes(id)) return `${name} is dead, but the open ledger does not use it, so its ensemble stays.`;
     if (ensemble.some((bookie) => bookies.dead.has(bookie))) {
       return { soFar: `${name} is dead, and the ledger is still looking for living bookies.` };
@@ -66,11 +68,12 @@ export function bookieStory({ bookies, inspector }: Demo, id: string, before: re
 /** Call this right after the worker was started. */
 export function startedWorkerStory({ crew, inspector, tally }: Demo, worker: Worker): Story {
   const { name } = worker;
-  const roundEnd = tally.counts.handled + CUSTOMERS.length;
+  let roundEnd: number | undefined;
   return () => {
     if (!crew.isSettled) return { soFar: `${name} is joining the subscription.` };
     if (worker.isRejected) return rejection([worker]);
     // The outcome is known when each customer has ordered once more.
+    roundEnd ??= tally.counts.handled + CUSTOMERS.length;
     if (tally.counts.handled < roundEnd) return { soFar: `${name} has joined the subscription.` };
     const taken = crew.customersOf(worker);
     if (taken.length > 0) return `${name} has joined, and got the latest orders of ${list.format(taken)}.`;
@@ -80,10 +83,17 @@ export function startedWorkerStory({ crew, inspector, tally }: Demo, worker: Wor
 }
 
 /** Call this right after the worker was killed. `customers` are those that the diagram showed on it before. */
-export function killedWorkerStory({ crew }: Demo, { name }: Worker, customers: readonly string[]): Story {
+export function killedWorkerStory({ crew, inspector }: Demo, { name }: Worker, customers: readonly string[]): Story {
+  // The diagram knows a customer's worker only after that customer's next order.
+  const knowsCustomers =
+    crew.type === "Key_Shared" && new Set([...crew.keys.keys(), ...customers]).size === CUSTOMERS.length;
   return () => {
     if (!crew.isSettled) return { soFar: `${name} is leaving the subscription.` };
-    if (crew.workers.every(({ open }) => !open)) return `${name} is dead, and no worker is left to take its orders.`;
+    const { activeWorker } = inspector.placement ?? {};
+    const others = crew.workers.filter(({ open }) => open).map((other) => other.name);
+    if (others.length === 0) return `${name} is dead, and no worker is left to take its orders.`;
+    if (activeWorker === name) return { soFar: `${name} is leaving the subscription.` };
+    if (!knowsCustomers) return `${name} is dead, and the orders go to ${activeWorker ?? list.format(others)}.`;
     if (customers.length === 0) return `${name} is dead, but it had no customers, so nothing had to move.`;
     const moves = crew.workers.flatMap((heir) => {
       const moved = customers.filter((customer) => crew.keys.get(customer) === heir);
@@ -130,10 +140,12 @@ export function failureStory({ journeys }: Demo, orderId: number): Story {
 /** Returns why orders are waiting, and how to go on. Returns an empty string if nothing is in their way. */
 export function obstacleOf({ brokers, bookies, crew, tally, till }: Demo): string {
   if (brokers.living === 0) return "All brokers are dead, so the orders wait in the shop. Restart a broker to go on.";
-  // With three living bookies, a new owner can still lack the two copies that it needs to recover the old ledger.
-  const unsentMax = bookies.living < ENSEMBLE_SIZE ? UNSENT.short : UNSENT.long;
-  if (bookies.dead.size > 1 && tally.unsent >= unsentMax) {
+  if (bookies.living < ENSEMBLE_SIZE && tally.unsent >= UNSENT.short) {
     return "Too many bookies are dead, so the orders wait in the shop. Restart bookies to go on.";
+  }
+  // With three living bookies, a new owner can still lack the two copies that it needs to recover the old ledger.
+  if (bookies.dead.size > 1 && tally.unsent >= UNSENT.long) {
+    return "The orders wait in the shop. If they keep waiting, restart a bookie, because the topic may need its copies.";
   }
   if (tally.isFull) return "The shop has paused, because too many orders are open. Start a worker, or reload the page.";
   if (crew.workers.every(({ wish }) => wish !== "running")) {

@@ -25,16 +25,16 @@ export function connectControls(demo: Demo, caption: Caption, show: (view: strin
 
   for (const node of brokers.nodes) {
     placeOf(node.id).onclick = action(VIEWS.brokers, "Failing brokers", async () => {
-      const wasOwner = inspector.placement?.owner === node.id;
+      const before = inspector.placement?.owner;
       await brokers.toggle(node);
       // After a quick restart, the last stats would still name this broker as the owner.
-      if (wasOwner) inspector.placement = undefined;
-      return brokerStory(demo, node.id, wasOwner);
+      if (before === node.id) inspector.forgetPlacement();
+      return brokerStory(demo, node.id, before);
     });
   }
   for (const node of bookies.nodes) {
     placeOf(node.id).onclick = action(VIEWS.storage, "Failing bookies", async () => {
-      const before = inspector.placement?.ensemble ?? [];
+      const before = inspector.placement?.ensemble;
       await bookies.toggle(node);
       return bookieStory(demo, node.id, before);
     });

@@ -5,12 +5,21 @@ type Point = readonly [x: number, y: number];
 const CORNER_PX = 10;
 /** The distance between a node and a wire that passes it. */
 const CLEARANCE_PX = 16;
+const CIRCLE_PX = 16;
 
 /** Returns the SVG path from one place of the diagram to another, wherever the style sheet has put them. */
 export function pathBetween(from: string, to: string): string {
+  if (from === to) return circleAt(from);
   // A failed order returns on the wire on which it came.
   const isBack = to === "subscription" && placeOf(from).matches(".worker");
   return rounded(isBack ? corners(to, from).reverse() : corners(from, to));
+}
+
+/** Returns a circle that starts and ends where the wire from the subscription meets a worker. */
+function circleAt(worker: string): string {
+  const [x, y] = corners("subscription", worker).at(-1) as Point;
+  const half = (dx: number): string => `a${CIRCLE_PX} ${CIRCLE_PX} 0 0 1 ${dx} 0`;
+  return `M${x} ${y}${half(-2 * CIRCLE_PX)}${half(2 * CIRCLE_PX)}`;
 }
 
 function corners(from: string, to: string): Point[] {
