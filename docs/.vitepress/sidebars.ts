@@ -101,7 +101,7 @@ const REFERENCE: Item = {
       ["Schema values", "reference/schema-values"],
       ["Payloads", "reference/payloads"],
       ["NestJS transport", "reference/nestjs"],
-      ["Scalable topics", "reference/scalable-topics"],
+      ["Scalable topics in detail", "reference/scalable-topics"],
       ["Differences from pulsar-client", "reference/pulsar-client"],
       ["Platforms", "reference/platforms"],
       ["Pulsar versions", "reference/pulsar-versions"],

@@ -196,8 +196,10 @@ it("draws what the admin API reports, before and after a broker and a bookie are
   await sees(`is back, and the topic stays on broker ${port(start.owners[0])}`);
 
   await toggle(start.owners[0]);
-  await sees(`Broker ${port(start.owners[0])} is dead, so the topic has moved to broker ${port(spareBroker)}.`);
+  await sees(`Broker ${port(start.owners[0])} is dead, so the topic has moved to broker ${port(spareBroker)}`);
   const moved = await compare();
+  const { repeated } = await counts();
+  await sees(repeated === 0 ? `moved to broker ${port(spareBroker)}.` : `which has repeated ${repeated} order`);
   expect(moved.owners).toEqual([spareBroker]);
   expect(await nodes("broker", "dead")).toEqual(start.owners);
 

@@ -200,6 +200,9 @@ it("search lists a guide first for the words that people know from other systems
     kafkajs: "/guides/job-queues#job-queues",
     "exponential backoff": "/guides/job-queues#retry-with-exponential-backoff",
     "exactly once": "/guides/services#process-exactly-once-in-a-transaction",
+    retry: "/guides/job-queues#retry-with-exponential-backoff",
+    quickstart: "/start#start-in-five-minutes",
+    tutorial: "/start#start-in-five-minutes",
     browser: "/guides/live-pages#live-pages-in-the-browser",
   };
   const page = await search("");

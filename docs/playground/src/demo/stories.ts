@@ -21,9 +21,11 @@ const list = new Intl.ListFormat("en-GB");
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Call this right after the broker was killed or restarted. `before` is the owner that the diagram showed, if any. */
-export function brokerStory({ brokers, inspector }: Demo, id: string, before: string | undefined): Story {
+export function brokerStory({ brokers, inspector, tally }: Demo, id: string, before: string | undefined): Story {
   const name = capitalized(nameOf("broker", id));
   const isDead = brokers.dead.has(id);
+  const repeatedBefore = tally.counts.repeated;
+  let roundEnd: number | undefined;
   return () => {
     if (brokers.living === 0) return `${name} is dead, and no broker is left to own the topic.`;
     const owner = inspector.placement?.owner;
@@ -35,9 +37,19 @@ export function brokerStory({ brokers, inspector }: Demo, id: string, before: st
     const other = nameOf("broker", owner);
     if (!isDead) return `${name} is back, and ${owner === id ? "owns the topic" : `the topic stays on ${other}`}.`;
     if (before !== id && before !== owner) return `${name} is dead, and ${other} owns the topic.`;
-    if (before === id) return `${name} is dead, so the topic has moved to ${other}.`;
-    return `${name} is dead, but nothing had to move, because ${other} owns the topic.`;
+    if (before !== id) return `${name} is dead, but nothing had to move, because ${other} owns the topic.`;
+    const { handled, repeated } = tally.counts;
+    const sentence = `${name} is dead, so the topic has moved to ${other}${repetitions(repeated - repeatedBefore)}.`;
+    // The new owner delivers the repeated orders before the new ones.
+    roundEnd ??= handled + CUSTOMERS.length;
+    return handled < roundEnd ? { soFar: sentence } : sentence;
   };
+}
+
+function repetitions(count: number): string {
+  if (count === 0) return "";
+  const orders = count === 1 ? "1 order whose acknowledgement was" : `${count} orders whose acknowledgements were`;
+  return `, which has repeated ${orders} not stored yet`;
 }
 
 /** Call this right after the bookie was killed or restarted. `before` is the ensemble that the diagram showed, if any. */

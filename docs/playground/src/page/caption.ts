@@ -25,7 +25,8 @@ export class Caption {
     this.#demo = demo;
     void this.tell(
       "Faults",
-      () => () => "Click a broker, a bookie or a worker to kill it, and watch where the orders go.",
+      () => () =>
+        "A broker routes the orders, and bookies store them. Click a broker, a bookie or a worker to kill it.",
     );
   }
 
