@@ -1,5 +1,4 @@
 import type { InternalStats, TopicStats } from "@pulsewire/client/admin";
-import { bookiesOfEntry, storedLedgers } from "../../../../packages/console/src/cluster/topics/ledgers.ts";
 import type { Position } from "./tally.ts";
 
 /** Where the topic is, according to its stats and the metadata of its ledgers. */
@@ -18,19 +17,29 @@ export interface Placement {
   bookiesOf(position: Position): string[];
 }
 
-export function placementIn({ ownerBroker = "", subscriptions }: TopicStats, internalStats: InternalStats): Placement {
-  const ledgers = storedLedgers(internalStats);
+export function placementIn({ ownerBroker = "", subscriptions }: TopicStats, { ledgers }: InternalStats): Placement {
   const last = ledgers.at(-1);
   const { billing } = subscriptions;
   return {
     owner: ownerBroker,
     ledgerId: last?.ledgerId,
-    ensemble: last?.fragments.at(-1)?.bookies ?? [],
+    ensemble: fragmentsIn(String(last?.metadata)).at(-1)?.bookies ?? [],
     backlog: billing?.msgBacklog ?? 0,
     activeWorker: (billing?.activeConsumerName as string | undefined) || undefined,
     bookiesOf({ ledgerId, entryId }) {
-      const ledger = ledgers.find((one) => one.ledgerId === ledgerId);
-      return ledger === undefined ? [] : bookiesOfEntry(ledger, entryId);
+      const metadata = String(ledgers.find((ledger) => ledger.ledgerId === ledgerId)?.metadata);
+      const bookies = fragmentsIn(metadata).findLast(({ firstEntryId }) => firstEntryId <= entryId)?.bookies ?? [];
+      // BookKeeper writes an entry to consecutive bookies, from the one at the entry's id.
+      const copies = Number(/writeQuorumSize=(\d+)/.exec(metadata)?.[1]);
+      return bookies.slice(0, copies).map((_, i) => bookies[(entryId + i) % bookies.length] as string);
     },
   };
+}
+
+/** Parses text such as `ensembles={0=[a:3181, b:3181], 7=[a:3181, c:3181]}`. */
+function fragmentsIn(metadata: string): { firstEntryId: number; bookies: string[] }[] {
+  return [...metadata.matchAll(/(\d+)=\[([^\]]*)\]/g)].map(([, first, bookies = ""]) => ({
+    firstEntryId: Number(first),
+    bookies: bookies.split(", "),
+  }));
 }
