@@ -100,7 +100,7 @@ it.runIf(runsAll).for(["README.md", "docs/start.md"])(
     const tab = await browser.newPage();
     await tab.goto(await project.prints(LETTER_LINK));
     const letter = tab.getByRole("region", { name: /^Message \d/ });
-    await expect.poll(() => letter.textContent(), PATIENT).toMatch(/Error: out of stock.*plums/);
+    await expect.poll(() => letter.textContent(), PATIENT).toMatch(/Error: out of stock.*plums/s);
 
     project.edit("src/billing.ts", '"pears"]', '"pears", "plums"]');
     await project.prints(/Restarting/);
