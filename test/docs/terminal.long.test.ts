@@ -8,7 +8,7 @@ import { promisify, stripVTControlCharacters } from "node:util";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { type Cluster, startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { CLI_COMMAND } from "../support/cli-program.ts";
+import { pathWithCli } from "../support/cli-program.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 let folder: string;
@@ -17,11 +17,9 @@ let env: NodeJS.ProcessEnv;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "pulsewire-terminal-"));
-  const program = `#!/bin/sh\nexec ${CLI_COMMAND} "$@"\n`;
-  writeFileSync(join(folder, "pulsewire"), program, { mode: 0o755 });
   cluster = await startCluster();
   const urls = { PULSEWIRE_URL: cluster.serviceUrl, PULSEWIRE_ADMIN_URL: cluster.adminUrl };
-  env = { PATH: `${folder}:${process.env.PATH}`, HOME: folder, TERM: "xterm", LANG: "C.UTF-8", ...urls };
+  env = { PATH: pathWithCli(folder), HOME: folder, TERM: "xterm", LANG: "C.UTF-8", ...urls };
 });
 
 afterAll(async () => {

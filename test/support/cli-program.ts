@@ -1,3 +1,4 @@
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./bundle.ts";
 
@@ -11,3 +12,9 @@ export const CLI_PROGRAM: readonly string[] = process.env.TEST_CLI_BUNDLE
 
 /** The same as a command of a shell. */
 export const CLI_COMMAND: string = [process.execPath, ...CLI_PROGRAM].map((word) => `"${word}"`).join(" ");
+
+/** Writes the command `pulsewire` into a folder, as an installation does. Returns a `PATH` that finds it. */
+export function pathWithCli(folder: string): string {
+  writeFileSync(join(folder, "pulsewire"), `#!/bin/sh\nexec ${CLI_COMMAND} "$@"\n`, { mode: 0o755 });
+  return `${folder}:${process.env.PATH}`;
+}

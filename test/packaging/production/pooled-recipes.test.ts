@@ -1,10 +1,10 @@
 // Runs the tests of `examples/postgres` with PgBouncer between each program and the database.
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { startPooler, startPostgres, variablesOf } from "../../interop/postgres.ts";
-import { CLI_COMMAND } from "../../support/cli-program.ts";
+import { pathWithCli } from "../../support/cli-program.ts";
 import { outputOf } from "../../support/process.ts";
 import { FROM_SOURCES, RECIPES } from "./supervised-recipe.ts";
 
@@ -14,8 +14,7 @@ it("the recipes pass their tests behind PgBouncer in transaction mode", { timeou
   // The example starts the command that an installation puts on the path.
   const bin = mkdtempSync(join(tmpdir(), "pulsewire-bin-"));
   onTestFinished(() => rmSync(bin, { recursive: true }));
-  writeFileSync(join(bin, "pulsewire"), `#!/bin/sh\nexec ${CLI_COMMAND} "$@"\n`, { mode: 0o755 });
-  const env = { ...variablesOf(pooler.url), ...FROM_SOURCES, PATH: `${bin}:${process.env.PATH}` };
+  const env = { ...variablesOf(pooler.url), ...FROM_SOURCES, PATH: pathWithCli(bin) };
   const args = ["--import", "tsx", "--test", "--test-reporter=tap", "test/recipes.test.ts"];
   expect(await outputOf(process.execPath, args, RECIPES, env, signal)).toMatch(/^# pass [1-9]/m);
 });
