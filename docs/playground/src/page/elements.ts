@@ -18,8 +18,8 @@ export function element(tag: string, className: string, ...children: (Node | str
 }
 
 /** Replaces the children only if they differ, so that a selection stays and a screen reader does not repeat them. */
-export function fill(target: string | Element, ...children: (Node | string)[]): void {
-  const parent = typeof target === "string" ? byId(target) : target;
+export function fill(id: string, ...children: (Node | string)[]): void {
+  const parent = byId(id);
   const wanted = parent.cloneNode() as HTMLElement;
   wanted.append(...children);
   if (!wanted.isEqualNode(parent)) parent.replaceChildren(...wanted.childNodes);
