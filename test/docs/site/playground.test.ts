@@ -315,6 +315,8 @@ it("loses nothing when brokers die, and the console follows the living one", asy
     await orders(`after death ${round}`);
     await toggle(owner);
     await eventually(() => frame.locator(".brokers b").count()).toBe(2);
+    // The console can show the restart before the diagram does.
+    await eventually(() => nodes("broker", "dead")).toEqual([]);
   }
   await toggleAll("broker", "in-use", "idle");
   await sees(/All brokers are dead.*Restart a broker to go on/);
