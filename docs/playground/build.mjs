@@ -60,7 +60,11 @@ export async function buildPlayground() {
       conditions: ["source", "module"],
       // Only `pulsarHandlers` imports MSW, and the playground does not use it.
       external: ["msw"],
-      alias: { "web-console": join(root, "packages/console/src/app/main.tsx") },
+      // The console is no published module. The counters ask it which dead letters are open.
+      alias: {
+        "web-console": join(root, "packages/console/src/app/main.tsx"),
+        "web-console-letters": join(root, "packages/workbench/src/letters/stretches.ts"),
+      },
       jsx: "automatic",
       loader: { ".svg": "copy" },
       metafile: true,

@@ -1,7 +1,6 @@
 import { defineTopic, type Message, MessageId, type Reader, type Schema } from "@pulsewire/client";
 import type { InternalStats, TopicStats } from "@pulsewire/client/admin";
-import type { Cluster } from "@pulsewire/workbench/cluster";
-import { opennessIn, stretchesOf } from "@pulsewire/workbench/letters/stretches";
+import { type Cluster, opennessIn, stretchesOf } from "web-console-letters";
 import type { ClusterLink } from "../cluster-link.ts";
 import { shop } from "../shop.ts";
 import type { Order } from "./contract.ts";

@@ -65,7 +65,7 @@ describe("an error report", () => {
 
   it("keeps forged lines, frames and terminal escapes in the first line", () => {
     const [first, ...rest] = text(new Error("a\nINFO forged\n    at forged (x:1:1)\x1b[2J\u2028")).split("\n");
-    expect(first).toBe("Error: a\\u000aINFO forged\\u000a    at forged (x:1:1)\\u001b[2J ");
+    expect(first).toBe("Error: a\\u000aINFO forged\\u000a    at forged (x:1:1)\\u001b[2J\\u2028");
     expect(rest.join()).not.toContain("forged");
   });
 

@@ -31,7 +31,7 @@ export function withoutCredentials(text: string): string {
 /** Returns a text as a part of one log line, without credentials and control characters. */
 export function logText(text: string, lengthMax = 16_000): string {
   // Cut after the redaction, because half of a credential is not recognized.
-  const safe = escapeControls(withoutCredentials(text.slice(0, 4 * lengthMax))).replace(/[\u2028\u2029]/g, " ");
+  const safe = escapeControls(withoutCredentials(text.slice(0, 4 * lengthMax)));
   return safe.length > lengthMax ? `${safe.slice(0, lengthMax).replace(/\p{Surrogate}$/u, "")}…` : safe;
 }
 

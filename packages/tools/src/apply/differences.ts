@@ -3,7 +3,7 @@ import type { SchemaRules } from "../schema/schema-rules.ts";
 import { explainFailure } from "../target/open-cluster.ts";
 import { fromFlags } from "../target/sources.ts";
 import { targetOf } from "../target/target.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { planOf } from "./plan.ts";
 import { stepText } from "./plan-text.ts";
 import { plannedCluster } from "./steps.ts";

@@ -1,7 +1,7 @@
 import { counted, formatBytes } from "@pulsewire/runtime/units";
 import { printable } from "../printable.ts";
 import type { Colors } from "../terminal/colors.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { byTopic, needsConfirmation, type Plan, type Remark, type Step } from "./steps.ts";
 
 /** Returns the printable lines of a plan: a paragraph for each namespace, topic and remark, each with an empty line. */

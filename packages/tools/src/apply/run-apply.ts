@@ -12,7 +12,7 @@ import { colorsFor } from "../terminal/colors.ts";
 import { confirm } from "../terminal/confirm.ts";
 import { formatJson } from "../terminal/json.ts";
 import { Progress } from "../terminal/progress.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { answerIn, carryOut, type Failure, isLasting } from "./carry-out.ts";
 import { planOf } from "./plan.ts";
 import { planLines, stepText } from "./plan-text.ts";

@@ -3,7 +3,7 @@ import { each, ifExists } from "@pulsewire/workbench/admin/requests";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import type { OpenCluster } from "../target/open-cluster.ts";
 import { printedCommand } from "../target/printed-command.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 
 /**
  * Returns lines that say how to free the storage of returned letters, if these topics or partitions still keep some.

@@ -21,7 +21,7 @@ import {
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { type FoundTopic, findTopic, MissingError } from "../target/find-topic.ts";
 import type { OpenCluster } from "../target/open-cluster.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import type { Selection } from "./selection.ts";
 
 /** The advice for a user who names the dead-letter topic itself. */

@@ -2,7 +2,7 @@ import { findWaitingCopies, waitingText } from "@pulsewire/workbench/letters/wai
 import { retryTopicsOf } from "@pulsewire/workbench/letters/way-back";
 import type { OpenCluster } from "../target/open-cluster.ts";
 import { printedCommand } from "../target/printed-command.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { failureOf, type LetterPlaces } from "./letter-search.ts";
 
 /** Returns lines that say how many returned letters wait for a worker, and how to send them on. Empty if none waits. */

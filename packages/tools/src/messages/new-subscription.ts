@@ -6,7 +6,7 @@ import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 import type { OpenCluster } from "../target/open-cluster.ts";
 import { printedCommand } from "../target/printed-command.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { OPTIONAL_REQUEST } from "./delivery-state.ts";
 
 /**

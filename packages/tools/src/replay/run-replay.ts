@@ -14,7 +14,7 @@ import { type OpenCluster, withCluster } from "../target/open-cluster.ts";
 import { printedCommand } from "../target/printed-command.ts";
 import type { TargetOptions } from "../target/target-options.ts";
 import { confirm } from "../terminal/confirm.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import {
   droppingOf,
   firstTimeOf,

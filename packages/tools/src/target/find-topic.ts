@@ -5,7 +5,7 @@ import { ifAllowed, isMissing } from "@pulsewire/workbench/admin/requests";
 import { parseTopic, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { type PrintedTarget, printedCommand } from "./printed-command.ts";
 
 /** The cluster in which a name is looked up. */

@@ -3,7 +3,7 @@ import { counted, formatBytes, formatCount, formatDuration, formatRate } from "@
 import { printable } from "../printable.ts";
 import { type PrintedTarget, printedCommand } from "../target/printed-command.ts";
 import { colorsFor } from "../terminal/colors.ts";
-import { shownTopic } from "../terminal/shell-word.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { type Column, formatTable } from "../terminal/table.ts";
 import type { ConsumerDetails, SubscriptionDetails, TopicDetails } from "./topic-details.ts";
 import type { ListRow } from "./topic-list.ts";

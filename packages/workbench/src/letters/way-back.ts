@@ -1,8 +1,9 @@
 import type { SubscriptionStats } from "@pulsewire/client/admin";
 import { DEAD_LETTER_SUFFIX, retryLetterTopic } from "@pulsewire/protocol/letters";
-import { each, ifAllowed, ifExists, isDenied } from "../admin/requests.ts";
+import { each, ifAllowed, isDenied } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
-import { parseTopic, partitionNames, retryTopicOf, shortName, type TopicRef, wholeName } from "../topics/topic-name.ts";
+import { readTopic, subscriptionsOf } from "../topics/contents.ts";
+import { parseTopic, retryTopicOf, shortName, type TopicRef, wholeName } from "../topics/topic-name.ts";
 import { UsageError } from "../usage-error.ts";
 import type { Failure } from "./letter.ts";
 
@@ -93,33 +94,22 @@ export function retryTopicsOf(source: TopicRef, subscription: string, letterTopi
 /** Resolves with `undefined` unless every partition of a topic would keep a copy for the subscription. */
 export async function retryWay(cluster: Cluster, topic: TopicRef, subscription: string): Promise<RetryWay | undefined> {
   if (!topic.isPersistent) return undefined;
-  const { partitions, all } = await subscriptionsOf(cluster, topic);
-  const own = all.map((subscriptions) => subscriptions.get(subscription));
-  if (own.includes(undefined)) return undefined;
-  const isShared = all.some(({ size }) => size > 1);
-  return { kind: "retry", topic, partitions, subscription, isRead: own.some(hasConsumers), isShared };
+  const contents = await readTopic(cluster.admin, topic.name);
+  if (contents === undefined) return undefined;
+  const { partitions } = contents;
+  const all = subscriptionsOf(contents);
+  const own = all.get(subscription) ?? [];
+  if (own.length < Math.max(1, partitions)) return undefined;
+  return { kind: "retry", topic, partitions, subscription, isRead: own.some(hasConsumers), isShared: all.size > 1 };
 }
 
 /** A role that may not inspect the topic gets `false`, because the copies are safe in the retry topic. */
 async function hasWorkers(cluster: Cluster, topic: TopicRef, subscription: string): Promise<boolean> {
-  const { all = [] } = (await ifAllowed(subscriptionsOf(cluster, topic))) ?? {};
-  return all.some((subscriptions) => hasConsumers(subscriptions.get(subscription)));
+  const contents = await ifAllowed(readTopic(cluster.admin, topic.name));
+  return contents !== undefined && (subscriptionsOf(contents).get(subscription) ?? []).some(hasConsumers);
 }
 
-const hasConsumers = (stats: SubscriptionStats | undefined): boolean => (stats?.consumers.length ?? 0) > 0;
-
-/** Resolves with the durable subscriptions of each partition. A missing topic or partition has none. */
-async function subscriptionsOf(
-  { admin }: Cluster,
-  topic: TopicRef,
-): Promise<{ partitions: number; all: Map<string, SubscriptionStats>[] }> {
-  const partitions = (await ifExists(admin.topics.partitions(topic.name))) ?? 0;
-  const all = await each(partitionNames(topic, partitions), async (name) => {
-    const { subscriptions = {} } = (await ifExists(admin.topics.stats(name))) ?? {};
-    return new Map(Object.entries(subscriptions).filter(([, { durable }]) => durable !== false));
-  });
-  return { partitions, all };
-}
+const hasConsumers = ({ consumers }: SubscriptionStats): boolean => consumers.length > 0;
 
 /**
  * Returns the sentences that say who receives letters, and when.

@@ -14,7 +14,7 @@ const withBilling = (setup) => [
 /** Returns the causes of the conflicts, and the steps. Those that need a confirmation start with `!`. */
 async function planFor(t, exports) {
   const topics = wantedTopics([{ module: "topics.ts", exports }]);
-  const { steps, conflicts } = await planOf({ topics }, { admin: t.admin });
+  const { steps, conflicts } = await planOf({ topics }, { admin: t.admin, target: { flags: {} } });
   const texts = steps.map((step) => `${needsConfirmation(step) ? "!" : ""}${step.policy ?? step.action}`);
   return [...conflicts.map(({ cause }) => cause), ...texts];
 }

@@ -2,7 +2,7 @@ import type { TopicName } from "@pulsewire/protocol";
 import { LETTER } from "@pulsewire/protocol/letters";
 import { withoutPartition } from "@pulsewire/protocol/topic-name";
 import { withJoinedJson } from "@pulsewire/runtime";
-import { shownTopic } from "@pulsewire/tools/terminal/shell-word";
+import { shownTopic } from "@pulsewire/tools/terminal/shown-topic";
 import { shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
 import type { Rule } from "../../pitfalls/rules/rule.ts";
 import { isDeadLetter } from "../../pitfalls/seen/dead-letter.ts";

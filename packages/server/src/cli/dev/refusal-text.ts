@@ -1,5 +1,5 @@
 import { type PrintedOptions, printedCommand } from "@pulsewire/tools/target/printed-command";
-import { shownTopic } from "@pulsewire/tools/terminal/shell-word";
+import { shownTopic } from "@pulsewire/tools/terminal/shown-topic";
 import type { SchemaRefusal } from "../../broker/schemas/schema-admission.ts";
 import {
   consumerIncompatibilities,

@@ -6,7 +6,7 @@ export const WIDTH = 120;
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/;
 
 function escaped(text: string): string {
-  return escapeControls(text).replace(/[\u2028\u2029\ufeff]/g, (c) => `\\u${c.charCodeAt(0).toString(16)}`);
+  return escapeControls(text).replaceAll("\ufeff", "\\ufeff");
 }
 
 /** Returns a string literal, with the quotes that need fewer escapes. */
