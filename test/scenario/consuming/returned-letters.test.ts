@@ -175,6 +175,19 @@ describe("the retry topic of a consumer without retryEnable", () => {
     expect(await s.t.admin.subscriptions.list(RETRY)).toEqual(["other"]);
   });
 
+  it("loses its subscription in every partition, and for each of the consumer's topics", async () => {
+    await using s = await start(`jobs mails jobs-s-DLQ ${RETRY}:3 mails-s-RETRY:2`);
+    const retries = [RETRY, "mails-s-RETRY"];
+    for (const retry of retries)
+      for (const name of ["s", "other"]) await s.t.admin.subscriptions.create(retry, name, "earliest");
+    await (await s.subscribe({ topic: undefined, topics: ["jobs", "mails"] })).unsubscribe();
+    for (const retry of retries) {
+      const { subscriptions } = await s.t.admin.topics.partitionedStats(retry);
+      expect(Object.keys(subscriptions)).toEqual(["other"]);
+    }
+    expect(s.lines()).toEqual([]);
+  });
+
   it("is not created by unsubscribe", async () => {
     await using s = await start("jobs");
     await (await s.subscribe()).unsubscribe();
