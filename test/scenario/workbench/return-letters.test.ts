@@ -1,0 +1,63 @@
+// Where the console and `pulsewire dead-letters` send the copies of letters.
+import { startTestCluster } from "@pulsewire/server/testing";
+import { sourceOf } from "@pulsewire/workbench/letters/letter";
+import { returnLetters } from "@pulsewire/workbench/letters/return-letters";
+import { stretchesOf } from "@pulsewire/workbench/letters/stretches";
+import { expect, it } from "vitest";
+
+const full = (name) => `persistent://public/default/${name}`;
+const NO_TIME_LIMIT = { setTimer: () => ({ cancel: () => undefined }) };
+
+/** Starts a cluster with the dead-letter topic `letters`. */
+async function start() {
+  const t = await startTestCluster({ clock: "virtual", network: "memory" });
+  await t.admin.subscriptions.create("letters", "keeper");
+  const cluster = { admin: t.admin, client: async () => t.client };
+  const open = () => stretchesOf(cluster, [full("letters")]);
+  return {
+    t,
+    open,
+    addLetter(text, topic, subscription) {
+      const properties = { REAL_TOPIC: full(topic), REAL_SUBSCRIPTION: subscription, ORIGIN_MESSAGE_ID: "1:2:-1" };
+      return t.client.send("letters", text, { properties });
+    },
+    async returnAll() {
+      const stretches = await open();
+      await returnLetters(cluster, { clock: NO_TIME_LIMIT, stretches, addressing: sourceOf, isWanted: () => true });
+    },
+    texts: async (topic) => (await t.messages(topic)).map((message) => message.text()),
+    [Symbol.asyncDispose]: () => t[Symbol.asyncDispose](),
+  };
+}
+
+it("returns each letter of a shared dead-letter topic to its own topic and subscription", async () => {
+  await using s = await start();
+  const failures = [
+    ["orders", "billing", ["a", "d"]],
+    ["orders", "audit", ["b"]],
+    ["mails", "billing", ["c"]],
+  ];
+  for (const [topic, subscription, texts] of failures) {
+    await s.t.admin.subscriptions.create(`${topic}-${subscription}-RETRY`, subscription);
+    for (const text of texts) await s.addLetter(text, topic, subscription);
+  }
+  await s.returnAll();
+  for (const [topic, subscription, texts] of failures) {
+    expect(await s.texts(`${topic}-${subscription}-RETRY`)).toEqual(texts);
+  }
+  expect(await s.open()).toEqual([]);
+});
+
+it("keeps letters open until every partition of the retry topic has the subscription", async () => {
+  await using s = await start();
+  const retry = "orders-billing-RETRY";
+  await s.t.admin.topics.createPartitioned(retry, 3);
+  await s.addLetter("a", "orders", "billing");
+  for (const index of [0, 2, 1]) {
+    await expect(s.returnAll()).rejects.toThrow("The subscription billing does not read");
+    expect(await s.open()).toMatchObject([{ entries: 1 }]);
+    await s.t.admin.subscriptions.create(`${retry}-partition-${index}`, "billing");
+  }
+  await s.returnAll();
+  expect([await s.texts(retry), await s.open()]).toEqual([["a"], []]);
+});
