@@ -10,6 +10,7 @@ import {
   describe,
   isSameOption,
   parseTopic,
+  type ResolvedConsumerOptions,
   resolveConsumerOptions,
 } from "@pulsewire/client/resolvers";
 import { retryTopicOf } from "../topics/topic-name.ts";
@@ -173,7 +174,7 @@ class Drafts {
       }
       draft.subscriptions.set(subscription, wanted);
       if (retry !== undefined) this.#addLetters("retry", retry, topic, origin, wanted);
-      else if (dead !== undefined) this.#addReturnTopic(topic, origin, wanted);
+      else this.#addReturnTopic(options, topic, origin, wanted);
       // Brokers start the initial subscription of a producer at the first message.
       const kept =
         keeping === undefined ? undefined : { name: keeping, initialPosition: "Earliest" as const, properties: {} };
@@ -210,10 +211,15 @@ class Drafts {
   }
 
   /** Adds the topic through which dead letters return. It gets no schema, because its consumers accept any there. */
-  #addReturnTopic(source: string, origin: string, subscription: WantedSubscription): void {
+  #addReturnTopic(
+    options: ResolvedConsumerOptions,
+    source: string,
+    origin: string,
+    subscription: WantedSubscription,
+  ): void {
     const { name } = subscription;
     const topic = retryTopicOf(source, name);
-    if (topic === undefined) return;
+    if (topic === undefined || !options.returnTopics?.has(topic.name)) return;
     const { subscriptions } = this.#draftOf(topic.name, origin, true);
     if (!subscriptions.has(name)) subscriptions.set(name, { ...subscription, initialPosition: "Earliest" });
   }

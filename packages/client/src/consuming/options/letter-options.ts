@@ -118,7 +118,9 @@ export function returnTopicsOf(options: ResolvedConsumerOptions): Map<string, st
   for (const topic of topics) {
     const { domain, partitionedTopicName } = parseTopic(topic);
     const retry = retryLetterTopic(partitionedTopicName, subscription);
-    if (domain === "persistent" && !topics.includes(retry)) found.set(retry, [...(found.get(retry) ?? []), topic]);
+    const isTaken =
+      topics.includes(retry) || parseTopic(deadLetterTopicOf(options, partitionedTopicName)).toString() === retry;
+    if (domain === "persistent" && !isTaken) found.set(retry, [...(found.get(retry) ?? []), topic]);
   }
   return found;
 }
