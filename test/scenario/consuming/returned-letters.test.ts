@@ -307,3 +307,47 @@ it("decodes a returned letter with the schema of its own topic, and keeps that s
   expect([letter.value, letter.properties.REAL_SCHEMA]).toEqual([{ to: "Ada" }, undefined]);
   expect((await s.t.admin.schemas.get("mails-s-DLQ")).type).toBe("AVRO");
 });
+
+it("does not read a dead-letter topic that has the name of the retry topic", async () => {
+  await using s = await start("jobs");
+  const consumer = await s.subscribe({ deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic: RETRY } });
+  let attempts = 0;
+  void consumer.run(() => ++attempts && fail());
+  await s.client.send("jobs", "a");
+  await s.t.time.advance(30_000);
+  expect([attempts, (await s.t.messages(RETRY)).length, await s.stats()]).toEqual([1, 1, undefined]);
+});
+
+it("leaves the first schema of a retry topic on Pulsar 2.10 to a worker with retryEnable", async () => {
+  await using s = await startLogged({ pulsarVersion: "2.10" });
+  const options = { subscription: "s", type: "Shared", schema: stringSchema() };
+  await s.client.subscribe({ ...options, topic: "jobs", retryEnable: true });
+  // The workers of other clients offer their schema there.
+  await s.client.subscribe({ ...options, topic: RETRY });
+  expect((await s.t.admin.schemas.get(RETRY)).type).toBe("STRING");
+});
+
+it.each([
+  ["close", 1000, (consumer) => consumer.close().then(() => "closed"), "closed"],
+  ["a drain", 1000, (consumer) => consumer.close({ drain: true }), { drained: true }],
+  ["unsubscribe", 6000, (consumer) => consumer.unsubscribe(), undefined],
+])("ends %s within %i ms while the broker of an unused retry topic is silent", async (_, limitMs, end, result) => {
+  await using s = await startLogged({ brokers: 2 });
+  const { t, client } = s;
+  const isOnFirst = async (topic) =>
+    (await t.admin.lookup.topic(topic)).brokerUrl === t.cluster.brokers[0].urls.serviceUrl;
+  let topic: string | undefined;
+  for (let i = 0; topic === undefined; i++) {
+    const names = [`t${i}`, `t${i}-s-DLQ`, `t${i}-s-RETRY`];
+    for (const name of names) await t.admin.topics.create(name);
+    if ((await isOnFirst(names[0])) && !(await isOnFirst(names[2]))) topic = names[0];
+  }
+  const consumer = await client.subscribe({ ...JOBS, topic });
+  await t.settle();
+  expect((await t.admin.topics.stats(`${topic}-s-RETRY`)).subscriptions.s.consumers).toHaveLength(1);
+  await t.cluster.faults.broker(1).pause();
+  const results = [];
+  void end(consumer).then((own) => results.push(own));
+  await t.time.advance(limitMs);
+  expect(results).toEqual([result]);
+});

@@ -196,9 +196,16 @@ export class ConsumerShutdown {
       await within(context.runtime.clock, CLOSING_MS / 2, stored);
     }
     await partitions.stopFollowing();
-    for (const topic of engine?.returns ?? []) await topic.close();
+    if (engine?.returns.length) await Promise.all(engine.returns.map((topic) => topic.close()));
     const closing = partitions.withOpening();
-    await Promise.all(closing.map((partition) => partition.close()));
+    await Promise.all(
+      closing.map((partition) =>
+        // An unused retry topic can be on a broker that is silent, while the consumer's own topics work.
+        partitions.returns.has(partition) && !partition.acks.awaitsClose
+          ? within(context.runtime.clock, CLOSING_MS, partition.close())
+          : partition.close(),
+      ),
+    );
     await engine?.letters.close();
     this.#parts.onClosed();
     // Even a close without a drain has this result, because it can be in progress when its client drains.

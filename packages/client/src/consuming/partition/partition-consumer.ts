@@ -543,13 +543,22 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     });
   }
 
+  /**
+   * A retry topic lacks the versions that no letter has had, so only the consumer's own topics decide what fits. But on
+   * Pulsar 2.10, a consumer without an offer would keep other workers with `retryEnable` from registering the first one.
+   */
+  async #acceptsAnySchema(connection: Connection): Promise<boolean> {
+    const { context, options, topic } = this.#scope;
+    if (options.returnsTo !== undefined || anySchema(connection) !== undefined) return true;
+    return (await latestSchema(context, topic, this.migratedToUrl).catch(unlessRetryable))?.registered !== undefined;
+  }
+
   async #attach(connection: Connection): Promise<void> {
     const { context, options, topic, consumerId } = this.#scope;
     let latest: LatestSchema | undefined;
     // A consumer that could read the topic once is not checked again, so that a new version cannot end it.
     const url = this.migratedToUrl;
-    // A retry topic lacks the versions that no letter has had, so only the consumer's own topics decide what fits.
-    if (this.isRetryTopic) this.#reading = { offer: undefined };
+    if (this.isRetryTopic && (await this.#acceptsAnySchema(connection))) this.#reading = { offer: undefined };
     else if (offersOf(options.schema) && (this.#reading === undefined || this.#readingUrl !== url)) {
       const ahead = url === undefined ? await this.#own.schemaAhead?.() : undefined;
       latest = ahead ?? (await latestSchema(context, topic, url).catch(unlessRetryable));

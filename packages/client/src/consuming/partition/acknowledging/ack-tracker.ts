@@ -162,6 +162,11 @@ export class AckTracker {
     return collected || this.#group !== undefined || this.#unconfirmed.size > 0;
   }
 
+  /** Whether only the broker's answer to a close can show that it has all acknowledgements. */
+  get awaitsClose(): boolean {
+    return this.pending || this.#hasUnreceipted;
+  }
+
   /** Sends all further acknowledgements again if they are lost with their connection. Called before closing. */
   resendLost(): void {
     this.#resends = true;

@@ -16,6 +16,8 @@ import type { ConsumerPartitions } from "./consumer-partitions.ts";
 const RETRY = { initialMs: 1000, maxMs: 60_000 };
 /** Number of attempts for which the previous consumer of an Exclusive subscription may still be leaving. */
 const BUSY_ATTEMPTS = 3;
+/** Time in ms for which `unsubscribe` waits for the retry topic. */
+const UNSUBSCRIBE_MS = 5000;
 
 /** What a retry topic needs of its consumer. */
 export interface ReturnParts {
@@ -79,13 +81,22 @@ export class ReturnTopic {
   async unsubscribe(force: boolean): Promise<void> {
     const { context, options } = this.#parts;
     this.#stop();
+    const deleting = this.#delete(force).then(
+      () => undefined,
+      (error: unknown) => (toPulsarError(error).code === "SubscriptionNotFound" ? undefined : textOf(error)),
+    );
+    const hasEnded = await within(context.runtime.clock, UNSUBSCRIBE_MS, deleting);
+    const problem = hasEnded ? await deleting : "the broker does not answer";
+    if (problem !== undefined)
+      context.logger.warn(`${this.#topic}: cannot delete the subscription ${options.subscription}: ${problem}`);
+  }
+
+  async #delete(force: boolean): Promise<void> {
+    const { context, isLive } = this.#parts;
     await this.#attempt;
-    try {
-      if (this.#partitions.length > 0 || (await findLetterTopic(context, this.#topic)) === "found") await this.#open();
-      await Promise.all(this.#partitions.map((partition) => partition.unsubscribe(force)));
-    } catch (error) {
-      context.logger.warn(`${this.#topic}: cannot delete the subscription ${options.subscription}: ${textOf(error)}`);
-    }
+    const exists = this.#partitions.length > 0 || (await findLetterTopic(context, this.#topic)) === "found";
+    if (exists) await this.#open(() => !isLive());
+    await Promise.all(this.#partitions.map((partition) => partition.unsubscribe(force)));
   }
 
   /** Waits briefly for a new subscription, because a letter can return while the consumer is away only if that exists. */
@@ -121,10 +132,10 @@ export class ReturnTopic {
   }
 
   /** Subscribes to the partitions that the consumer lacks. Resolves with whether the topic is partitioned. */
-  async #open(isCancelled?: () => boolean): Promise<boolean> {
+  async #open(isCancelled: () => boolean): Promise<boolean> {
     const { context, source, isLive } = this.#parts;
     const found = await findPartitions(context, [this.#topic], true);
-    if (isCancelled?.() === true) return false;
+    if (isCancelled()) return false;
     for (const partition of source.returns) if (!partition.isLive) source.returns.delete(partition);
     const known = new Set(this.#partitions.map(({ topic }) => topic));
     const options = { returnsTo: this.#sources, initialPosition: "Earliest", readCompacted: false } as const;
