@@ -40,9 +40,10 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
       1,
       LETTER,
       2,
+      LETTER,
       3,
     ],
-    prints: ["OLDEST", "Sent back 1 of 1", "This repeats 2 entries", "Dismissed 1"],
+    prints: ["OLDEST", "Sent back 1 of 1", "This repeats 2 entries", "Sent back 2 of 2"],
   },
   "docs/guides/capacity.md": { steps: [0], prints: ["Loss of a bookie (bookie-loss)"] },
   "docs/guides/durability.md": {
