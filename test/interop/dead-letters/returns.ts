@@ -1,5 +1,5 @@
 // Checks that `pulsewire dead-letters --redrive` reaches only the subscription that has failed.
-import { type Consumer, FinalError, type Message, stringSchema } from "@pulsewire/client";
+import { type Consumer, FinalError, type Message, MessageId, stringSchema } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
 import { expect, vi } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
@@ -169,6 +169,15 @@ export function testReturns(address: () => Address): void {
     expect((await scene.run(...copies, "--dismiss", "--yes", "--count", "1"))[0]).toBe(0);
     const [copy] = await take(await scene.client.subscribe(options), 1);
     expect([copy?.text(), copy?.properties.RECONSUMETIMES]).toEqual(["b", "0"]);
+  });
+
+  test("keeps letters open if the topic in --to has only a reader", async (scene) => {
+    const topic = scene.named("watched");
+    await using _ = await scene.client.createReader({ topic, startMessageId: MessageId.latest });
+    await scene.bury("jobs-s-DLQ", ["a"]);
+    const refusal = [1, expect.stringContaining("has no subscription")];
+    expect(await scene.run("--redrive", "--yes", "--to", topic)).toEqual(refusal);
+    expect(await scene.values()).toEqual(["a"]);
   });
 
   test("finishes an interrupted return without a second copy, whatever the next one selects", async (scene) => {

@@ -1,7 +1,9 @@
 import { LETTER } from "@pulsewire/protocol/letters";
-import { ifAllowed, isMissing } from "../admin/requests.ts";
+import { ifAllowed } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { copyOf, type OutgoingMessage, sendAll } from "../messages/outgoing.ts";
+import { readTopic } from "../topics/contents.ts";
+import { isCompacted, subscriptionsIn } from "../topics/subscriptions.ts";
 import { parseTopic, type TopicRef, wholeName } from "../topics/topic-name.ts";
 import { UsageError } from "../usage-error.ts";
 import { type Letter, nameOf, originalPartition, originOf, ownPropertiesOf } from "./letter.ts";
@@ -102,15 +104,12 @@ export class Copies {
     return parseTopic(names[index] ?? source.name) ?? source;
   }
 
-  /** A topic without subscriptions would confirm a copy and drop it. */
+  /** A topic without subscriptions would confirm a copy and drop it. A reader, such as `tail`, keeps nothing. */
   async #requireSubscription({ name }: TopicRef): Promise<void> {
     if (this.#subscribed.has(name)) return;
     // A role can be allowed to send to a topic, but not to inspect it.
-    const names = await ifAllowed(this.#cluster.admin.subscriptions.list(name)).catch((error: unknown) => {
-      if (isMissing(error)) return [];
-      throw error;
-    });
-    if (names?.length === 0) {
+    const parts = await ifAllowed(readTopic(this.#cluster.admin, name).then((contents) => contents?.parts ?? []));
+    if (parts?.every(({ stats }) => subscriptionsIn(stats).size === 0 && !isCompacted(stats))) {
       throw new UsageError(`${name} has no subscription, so returned letters would be lost. Create one first`);
     }
     this.#subscribed.add(name);
