@@ -180,6 +180,16 @@ export function testReturns(address: () => Address): void {
     expect(await scene.values()).toEqual(["a"]);
   });
 
+  test("does not take another topic for a retry topic because it has the subscription too", async (scene) => {
+    const other = scene.named("jobs-v2");
+    for (const subscription of ["s", "mail"]) await scene.admin.subscriptions.create(other, subscription);
+    await scene.bury("jobs-s-DLQ", ["a"]);
+    const [code, output] = await scene.run("--redrive", "--yes", "--to", other);
+    expect([code, output]).toEqual([0, expect.stringContaining("All subscriptions of the topic receive the copies")]);
+    expect(output).not.toContain("--dead-letter-topic");
+    expect((await scene.received(other)).map(({ properties }) => properties)).toEqual([{}]);
+  });
+
   test("finishes an interrupted return without a second copy, whatever the next one selects", async (scene) => {
     const all = numbered(30);
     await scene.admin.topics.createPartitioned(scene.named("jobs-s-DLQ"), 2);

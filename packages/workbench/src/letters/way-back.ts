@@ -3,7 +3,7 @@ import { DEAD_LETTER_SUFFIX, retryLetterTopic } from "@pulsewire/protocol/letter
 import { each, ifAllowed, isDenied } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { readTopic, subscriptionsOf } from "../topics/contents.ts";
-import { parseTopic, retryTopicOf, shortName, type TopicRef, wholeName } from "../topics/topic-name.ts";
+import { isRetryTopic, parseTopic, retryTopicOf, shortName, type TopicRef, wholeName } from "../topics/topic-name.ts";
 import { UsageError } from "../usage-error.ts";
 import type { Failure } from "./letter.ts";
 
@@ -51,7 +51,8 @@ export async function findWayBack(
       throw new UsageError(`Each letter returns to its own partition. Name the whole topic ${source.name}`);
     }
     const way = subscription === undefined ? undefined : await retryWay(cluster, to, subscription);
-    return way ?? { kind: "topic", topic: to };
+    // An ordinary topic can have a subscription with the same name.
+    return way !== undefined && (isRetryTopic(to) || !way.isShared) ? way : { kind: "topic", topic: to };
   }
   const otherWay = `--to TOPIC sends them to another retry topic, or to all subscriptions of ${shortName(source)}`;
   if (subscription === undefined) {
