@@ -190,6 +190,17 @@ export function testReturns(address: () => Address): void {
     expect((await scene.received(other)).map(({ properties }) => properties)).toEqual([{}]);
   });
 
+  test("sends waiting copies on only once, also from a retry topic with another name", async (scene) => {
+    const again = scene.named("again");
+    await scene.admin.subscriptions.create(again, "s");
+    await scene.bury("jobs-s-DLQ", ["a", "b"]);
+    expect((await scene.run("--redrive", "--yes", "--to", again))[0]).toBe(0);
+    for (const sent of ["2 of 2", "0 of 0"]) {
+      expect(await scene.resend("--dead-letter-topic", again, "--yes")).toEqual([0, expect.stringContaining(sent)]);
+    }
+    expect(await scene.texts()).toEqual(["a", "b"]);
+  });
+
   test("finishes an interrupted return without a second copy, whatever the next one selects", async (scene) => {
     const all = numbered(30);
     await scene.admin.topics.createPartitioned(scene.named("jobs-s-DLQ"), 2);

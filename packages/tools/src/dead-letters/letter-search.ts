@@ -5,7 +5,7 @@ import type { Cluster } from "@pulsewire/workbench/cluster";
 import type { Letter } from "@pulsewire/workbench/letters/letter";
 import { isLetterTopicOf, type Origin, sourceWithin } from "@pulsewire/workbench/letters/letter-topics";
 import { lettersIn, type Stretch, stretchesOf } from "@pulsewire/workbench/letters/stretches";
-import { findWaitingCopies, sourceOfCopy } from "@pulsewire/workbench/letters/waiting-copies";
+import { findWaitingCopies, hasTaken, sourceOfCopy } from "@pulsewire/workbench/letters/waiting-copies";
 import { retryWay } from "@pulsewire/workbench/letters/way-back";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
@@ -76,11 +76,14 @@ export async function findLetters(
   return { origin, letterTopics, names, stretches, areCopies };
 }
 
-/** A topic with another name counts if it has only this subscription, and copies wait for it. */
-async function isRetryTopicOf(cluster: Cluster, { subscription }: Origin, topic: TopicRef): Promise<boolean> {
+/** A topic with another name counts if letters have gone there, or if copies wait for its only subscription. */
+async function isRetryTopicOf(cluster: Cluster, origin: Origin, topic: TopicRef): Promise<boolean> {
+  const { source, subscription } = failureOf(origin);
   const way = await retryWay(cluster, topic, subscription);
   if (way === undefined) return false;
   if (isRetryTopic(topic)) return true;
+  const usual = parseTopic(deadLetterTopic(source.name, subscription));
+  if (usual?.namespace === source.namespace && (await hasTaken(cluster, usual.name, way))) return true;
   const also = [{ topic: topic.name, subscription }];
   return !way.isShared && (await findWaitingCopies(cluster, [], { also })).length > 0;
 }

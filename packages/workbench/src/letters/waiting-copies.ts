@@ -3,13 +3,14 @@ import { counted } from "@pulsewire/runtime/units";
 import { each, ifAllowed, ifExists } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
+import { readTopic, subscriptionsOf } from "../topics/contents.ts";
 import { RETURNED } from "../topics/own-subscriptions.ts";
 import { parseTopic, partitionNames, shortName, type TopicRef } from "../topics/topic-name.ts";
 import { addToGroups, type LetterGroup } from "./open-letters.ts";
 import { propertiesOf } from "./returned-letters.ts";
 import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
 import { type UsedWay, usedWaysIn } from "./used-ways.ts";
-import { RETRY_READERS, retryWay } from "./way-back.ts";
+import { RETRY_READERS, type RetryWay, retryWay } from "./way-back.ts";
 
 /** The returned letters in a retry topic that a subscription has not acknowledged, while no consumer reads them. */
 export interface WaitingCopies {
@@ -43,6 +44,15 @@ export async function findWaitingCopies(
   const ways = new Map([...used.flat(), ...also].map((way) => [JSON.stringify([way.topic, way.subscription]), way]));
   const found = await each(ways.values(), (way) => ifAllowed(waitingIn(cluster, way, before)));
   return found.filter((waiting) => waiting !== undefined);
+}
+
+/** Resolves with whether letters of a dead-letter topic have taken a way. False if the role may not read that topic. */
+export async function hasTaken({ admin }: Cluster, letterTopic: string, way: RetryWay): Promise<boolean> {
+  const contents = await ifAllowed(readTopic(admin, letterTopic));
+  const records = (contents && subscriptionsOf(contents).get(RETURNED)) ?? [];
+  return records
+    .flatMap(({ subscriptionProperties }) => usedWaysIn(subscriptionProperties ?? {}))
+    .some(({ topic, subscription }) => topic === way.topic.name && subscription === way.subscription);
 }
 
 async function waitingIn(
