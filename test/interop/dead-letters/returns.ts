@@ -201,6 +201,17 @@ export function testReturns(address: () => Address): void {
     expect(await scene.texts()).toEqual(["a", "b"]);
   });
 
+  test("continues if another return has just created the subscription that closes letters", async (scene) => {
+    await scene.bury("jobs-s-DLQ", ["a"]);
+    const { subscriptions } = scene.admin;
+    const create = subscriptions.create.bind(subscriptions);
+    using _ = vi.spyOn(Object.getPrototypeOf(subscriptions), "create").mockImplementation(async (name, own) => {
+      await create(`${name}`, `${own}`, "earliest");
+      await create(`${name}`, `${own}`, "earliest");
+    });
+    expect(await scene.resend("--yes")).toEqual([0, expect.stringContaining("Sent back 1 of 1")]);
+  });
+
   test("finishes an interrupted return without a second copy, whatever the next one selects", async (scene) => {
     const all = numbered(30);
     await scene.admin.topics.createPartitioned(scene.named("jobs-s-DLQ"), 2);

@@ -1,5 +1,6 @@
 import type { Consumer, MessageId } from "@pulsewire/client";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
+import { created } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION, RETURNED } from "../topics/own-subscriptions.ts";
 import { keyOf, type Position } from "../topics/positions.ts";
@@ -74,7 +75,7 @@ export class ReturnedLetters implements AsyncDisposable {
     const isOwn = subscription === RETURNED;
     if (!(await subscriptions.list(name)).includes(subscription)) {
       if (!isOwn) throw new UsageError(`${name} no longer has the subscription ${subscription}`);
-      await subscriptions.create(name, subscription, "earliest");
+      await created(subscriptions.create(name, subscription, "earliest"));
     }
     const client = await cluster.client();
     const consumer = await client
