@@ -56,7 +56,20 @@ export async function findSharedPolicies(sides: Sides, namespace: MovedNamespace
       (policy) =>
         `${harm(`remove the policy ${policy} of ${name}`)}. Remove it there yourself, or set it in the source`,
     ),
+    ...(state?.stage === "switching" ? [] : await newReservations(sides, name)).map(
+      ([subscription, roles]) =>
+        `${harm(`reserve the subscriptions ${subscription} in ${name} for ${roles.join(", ")}`)}. ` +
+        "Grant that subscription in the target to all roles that use it, or revoke it in the source",
+    ),
   ];
+}
+
+/** Resolves with the subscriptions that only the source reserves for roles. The first such grant locks out all other roles. */
+async function newReservations({ source, target }: Sides, namespace: string): Promise<[string, string[]][]> {
+  const reserved = async ({ namespaces }: PulsarAdmin): Promise<[string, string[]][]> =>
+    Object.entries(await namespaces.subscriptionPermissions(namespace)).filter(([, roles]) => roles.length > 0);
+  const present = new Map(await reserved(target));
+  return (await reserved(source)).filter(([subscription]) => !present.has(subscription));
 }
 
 /** Resolves with the policies that an earlier run has copied, and that only the target still has. */

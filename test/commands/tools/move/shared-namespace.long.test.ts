@@ -96,6 +96,15 @@ describe("a move into a namespace with other topics", { timeout: 30_000 }, () =>
     expect(await target.admin.request("GET", `/admin/v2/persistent/${SPACE}/clicks/properties`)).toEqual({});
   });
 
+  it("does not reserve a subscription's name that is open to all roles in the target", async () => {
+    await target.admin.subscriptions.create(THEIRS, "counter");
+    await source.admin.namespaces.grantOnSubscription(SPACE, "counter", ["shop"]);
+    expect(await refusal()).toContain(`reserve the subscriptions counter in ${SPACE} for shop, also for ${THEIRS}`);
+    await target.admin.namespaces.grantOnSubscription(SPACE, "counter", ["accounting"]);
+    await moved();
+    expect(await target.admin.namespaces.subscriptionPermissions(SPACE)).toEqual({ counter: ["accounting", "shop"] });
+  });
+
   it("takes neither its own copies nor system topics for those of others", async () => {
     await source.admin.topics.create("temporary");
     await source.admin.topics.setPolicy("clicks", "maxConsumers", 9);
