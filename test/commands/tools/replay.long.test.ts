@@ -134,6 +134,15 @@ it("says where the stored messages start later than the time", async () => {
   expect(await backlogs()).toEqual([5, 2, 2, 0]);
 });
 
+it("warns of a time to live and a backlog quota that the repeated entries can exceed", async () => {
+  await fill();
+  await admin.namespaces.setPolicy("public/default", "messageTTL", 4 * 3600);
+  expect((await replay(at(8)))[1]).not.toMatch(/time to live|quota/);
+  expect((await replay(at(5)))[1]).toContain("older than the topic's time to live of 4 h");
+  await admin.topics.setBacklogQuota("orders", { limitSize: 100, limitTime: -1, policy: "producer_exception" });
+  expect((await replay(at(8)))[1]).toContain("count against the topic's backlog quota");
+});
+
 it("says why there is nothing to replay", async () => {
   expect(await replay("1h", "--yes")).toEqual([1, expect.stringMatching(/stores no messages\. Only a retention/)]);
   await publish(0, 1, 2);

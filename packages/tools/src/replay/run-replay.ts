@@ -1,12 +1,13 @@
 import { MessageId } from "@pulsewire/client";
-import type { PulsarAdmin } from "@pulsewire/client/admin";
+import { AdminError, type BacklogQuotas, type PulsarAdmin } from "@pulsewire/client/admin";
+import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { nearestName, type ServerRuntime } from "@pulsewire/runtime";
-import { counted } from "@pulsewire/runtime/units";
+import { counted, formatDuration } from "@pulsewire/runtime/units";
 import { each } from "@pulsewire/workbench/admin/requests";
 import { parseTime } from "@pulsewire/workbench/times";
 import { isScalable, readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
 import { entriesOf } from "@pulsewire/workbench/topics/positions";
-import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
+import { partitionIndex, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 import { findTopic, topicNamed } from "../target/find-topic.ts";
@@ -56,7 +57,7 @@ export function runReplay(name: string, options: ReplayOptions, runtime: ServerR
     const { admin, target } = cluster;
     const shown = await planOf(cluster, replay);
     if (shown.seeks.length === 0) return reportNothing(replay, shown, nowMs);
-    const effect = await effectText(admin, replay, shown, `${target.adminUrl?.value}`);
+    const effect = await effectText(admin, replay, shown, `${target.adminUrl?.value}`, nowMs);
     if (options.yes) console.log(printable(effect));
     await confirm(effect, options);
     // Consumers have continued while the question was open.
@@ -119,7 +120,7 @@ function reportNothing({ topic, sinceMs }: Replay, { places }: Plan, nowMs: numb
 
 const RETENTION = "Only a retention policy keeps messages that all subscriptions have acknowledged.";
 
-async function effectText(admin: PulsarAdmin, replay: Replay, plan: Plan, url: string): Promise<string> {
+async function effectText(admin: PulsarAdmin, replay: Replay, plan: Plan, url: string, nowMs: number): Promise<string> {
   const { topic, subscription, sinceMs } = replay;
   const again = entries(sumOf(plan.seeks, ({ again }) => again));
   const kept = sumOf(plan.seeks, ({ kept }) => kept);
@@ -129,6 +130,8 @@ async function effectText(admin: PulsarAdmin, replay: Replay, plan: Plan, url: s
     "An entry is a message, a batch or a chunk.",
     kept > 0 && `The backlog keeps its ${entries(kept)}, and a partly acknowledged batch repeats whole.`,
     sinceMs > 0 && (await gapText(admin, plan, sinceMs)),
+    await expiryText(admin, topic, plan, nowMs),
+    await quotaText(admin, topic),
     plan.hasConsumers && "The subscription's consumers are disconnected for a moment.",
   ]
     .filter(Boolean)
@@ -147,6 +150,32 @@ async function gapText(admin: PulsarAdmin, { places, seeks }: Plan, sinceMs: num
   if (oldestMs === sinceMs) return undefined;
   const from = oldestMs === undefined ? "" : `, from ${timeText(oldestMs)},`;
   return `The oldest stored message${from} is later than that time. ${RETENTION}`;
+}
+
+/** A time to live counts from the publish time, also for a message that repeats. */
+async function expiryText(
+  admin: PulsarAdmin,
+  topic: string,
+  { seeks }: Plan,
+  nowMs: number,
+): Promise<string | undefined> {
+  const ttlMs = ((await appliedPolicy<number>(admin, topic, "messageTTL")) ?? 0) * 1000;
+  if (ttlMs <= 0 || nowMs - ((await firstTimeOf(admin, seeks)) ?? nowMs) <= ttlMs) return undefined;
+  return `Entries that are older than the topic's time to live of ${formatDuration(ttlMs)} can expire before a consumer gets them.`;
+}
+
+async function quotaText(admin: PulsarAdmin, topic: string): Promise<string | undefined> {
+  const { destination_storage: size, message_age: age } =
+    (await appliedPolicy<BacklogQuotas>(admin, topic, "backlogQuotaMap")) ?? {};
+  if ((size?.limitSize ?? -1) < 0 && (age?.limitTime ?? -1) <= 0) return undefined;
+  return "The entries count against the topic's backlog quota. Above it, the broker blocks producers or drops entries.";
+}
+
+/** Resolves with `undefined` if the cluster does not tell, because a replay needs only the right to consume. */
+function appliedPolicy<T>(admin: PulsarAdmin, topic: string, policy: string): Promise<T | undefined> {
+  return admin
+    .request<T>("GET", `${adminPath(wholeName(topic))}/${policy}`, { query: { applied: true } })
+    .catch((error: unknown) => (error instanceof AdminError ? undefined : Promise.reject(error)));
 }
 
 /** Seeks to positions, because a new search by time could end behind a waiting message. */
