@@ -90,9 +90,13 @@ export function checkBacklogQuota(namespace: string, quota: Partial<BacklogQuota
 }
 
 /** Returns whether the retention keeps at least the messages that fit into the quota. */
-export function quotaFitsRetention(quota: BacklogQuota, retention: RetentionPolicies | undefined): boolean {
+export function quotaFitsRetention(
+  { limitSize, limitTime }: Pick<BacklogQuota, "limitSize" | "limitTime">,
+  retention: RetentionPolicies | undefined,
+): boolean {
   const { retentionSizeInMB: size = 0, retentionTimeInMinutes: time = 0 } = retention ?? {};
-  return (size <= 0 || quota.limitSize < size * MEGABYTE) && (time <= 0 || quota.limitTime < time * 60);
+  // Pulsar computes the seconds in 32 bits, so a retention of 100 years is negative.
+  return (size <= 0 || limitSize < size * MEGABYTE) && (time <= 0 || limitTime < Math.imul(time, 60));
 }
 
 /** Throws status 412 if the retention would delete messages that the backlog quota allows. */
@@ -103,7 +107,8 @@ export function retentionFitsQuota(
 ): void {
   // Pulsar ignores the quota by age of a namespace here.
   const checked = [quotas?.destination_storage, where === "topic" ? quotas?.message_age : undefined];
-  if (checked.every((quota) => quota === undefined || quotaFitsRetention(quota, value as RetentionPolicies))) return;
+  const unlimited = { limitSize: -1, limitTime: -1 };
+  if (checked.every((quota) => quotaFitsRetention(quota ?? unlimited, value as RetentionPolicies))) return;
   const advice = where === "topic" ? " Please increase retention quota and retry" : "";
   throw new AdminError(412, `Retention Quota must exceed configured backlog quota for ${where}.${advice}`);
 }

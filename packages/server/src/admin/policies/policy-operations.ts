@@ -52,7 +52,7 @@ function getter<R>(policy: Policy<R>, record: PolicyRecord<R>): Handler {
     const value = stored && policy.slot.get(stored, call.context.clusterName);
     if (value !== undefined && value !== "UNDEFINED") return value;
     if (policy.applied !== undefined && call.flag("applied")) {
-      return policy.applied(await effectiveTopicPolicies(call));
+      return policy.applied(await effectiveTopicPolicies(call, policy.appliesBothLevels));
     }
     if (policy.unsetSetting !== undefined) return call.context.settings[policy.unsetSetting];
     if (value !== undefined || policy.unset !== undefined) return value ?? policy.unset;

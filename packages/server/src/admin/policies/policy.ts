@@ -44,6 +44,8 @@ export interface Policy<R> {
   readonly unsetStatus?: 204;
   /** Returns the value that applies to a topic, for `applied=true`. */
   readonly applied?: (policies: EffectivePolicies) => unknown;
+  /** Whether `applied=true` reports both a local and a global value. Pulsar stores such a policy in one place. */
+  readonly appliesBothLevels?: true;
   /** Returns whether the broker turns the policy on for all namespaces, which `applied=true` then reports. */
   readonly isForced?: (target: Pick<AdminCall, "context">) => boolean;
 }

@@ -167,6 +167,7 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
     read: flag,
     unset: false,
     applied: (p) => p.schemaValidationEnforced,
+    appliesBothLevels: true,
   },
   {
     path: "deduplicationSnapshotInterval",
@@ -283,6 +284,7 @@ export const TOPIC_POLICIES: readonly TopicPolicy[] = [
     method: "PUT",
     mayBeEmpty: true,
     applied: (p) => p.schemaCompatibility,
+    appliesBothLevels: true,
   },
   {
     path: "subscriptionTypesEnabled",

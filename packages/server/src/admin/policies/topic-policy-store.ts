@@ -27,11 +27,16 @@ export async function changeTopicPolicies(
   );
 }
 
-/** Returns the policies that apply to the topic in the path. */
-export async function effectiveTopicPolicies(call: AdminCall): Promise<EffectivePolicies> {
+/**
+ * Returns the policies that `applied=true` reports for the topic in the path. Pulsar leaves out the global ones, although
+ * the topic obeys them. With `isGlobal=true`, it leaves out the local ones.
+ */
+export async function effectiveTopicPolicies(call: AdminCall, hasBothLevels = false): Promise<EffectivePolicies> {
   const { resources, settings, clusterName } = call.context;
   const namespace = await existingNamespace(call);
-  return effectivePolicies(settings, namespace, await resources.topicPolicies.get(call.topic), clusterName);
+  const { global = {}, ...local } = (await resources.topicPolicies.get(call.topic)) ?? {};
+  const level = call.flag("isGlobal") ? global : local;
+  return effectivePolicies(settings, namespace, hasBothLevels ? { ...local, global } : level, clusterName);
 }
 
 /** Sets policies of a topic, which are named as in their paths. Rejects as the operation of the invalid one does. */
