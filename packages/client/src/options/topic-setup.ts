@@ -1,5 +1,5 @@
 /**
- * How a topic is set up in a cluster. It is only data for `pulsewire apply`, `pulsewire dev --topics` and the option
+ * How a topic is set up in a cluster. It is data for `pulsewire apply`, `pulsewire dev --topics` and the option
  * `topics` of test clusters. The client neither applies nor checks it.
  *
  * @example
@@ -19,7 +19,7 @@ export interface TopicSetup {
 export interface TopicSetupPolicies {
   /** How long acknowledged messages are kept: `{ retentionTimeInMinutes, retentionSizeInMB }`. -1 means no limit. */
   retention?: RetentionPolicies | undefined;
-  /** Time in seconds after which unacknowledged messages expire. 0 disables expiry. */
+  /** Time in seconds after which unacknowledged messages expire. 0 disables expiry. `send` rejects a delay that reaches it. */
   messageTTL?: number | undefined;
   /** Whether the broker drops duplicates. */
   deduplicationEnabled?: boolean | undefined;

@@ -69,7 +69,10 @@ export function isFinalFor(message: ReceivedMessage, error: unknown): boolean {
  * Returns whether the messages of a key finish in order. By default they do where the type of the subscription promises
  * that, unless failed messages leave their place for the retry topic.
  */
-export function ordersKeys({ way, orderedByKey }: Work, { type, retryPolicy }: ResolvedConsumerOptions): boolean {
+export function ordersKeys(
+  { way, orderedByKey }: Pick<Work, "way" | "orderedByKey">,
+  { type, retryPolicy }: ResolvedConsumerOptions,
+): boolean {
   if (orderedByKey !== undefined) return orderedByKey;
   return isShared(type) ? type === "Key_Shared" : !(WAYS[way].usesRetryTopic && retryPolicy !== undefined);
 }
