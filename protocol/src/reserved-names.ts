@@ -8,8 +8,16 @@ export function replicatorCursorName(remoteCluster: string): string {
   return `${REPLICATOR_PREFIX}.${remoteCluster}`;
 }
 
+/** The cursor that stores the sequence ids of producers. */
+export const DEDUPLICATION_CURSOR = "pulsar.dedup";
+
 /** The subscription that records how far a topic is compacted. */
 export const COMPACTION_CURSOR = "__compaction";
+
+/** Returns whether brokers keep the name of a subscription for themselves. */
+export function isReservedSubscription(name: string): boolean {
+  return name === DEDUPLICATION_CURSOR || name === COMPACTION_CURSOR || name.startsWith(REPLICATOR_PREFIX);
+}
 
 /** The property of a durable cursor that still has to consume compacted entries which the log has deleted. */
 export const COMPACTED_PROGRESS = "pulsewire.compacted.after";

@@ -1,12 +1,20 @@
 import { AdminError, type PulsarAdmin } from "@pulsewire/client/admin";
 import { adminPath, subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { type Clock, pause } from "@pulsewire/runtime";
-import { created, each } from "@pulsewire/workbench/admin/requests";
+import { counted } from "@pulsewire/runtime/units";
+import { created, each, isDenied } from "@pulsewire/workbench/admin/requests";
+import { readLogs, readTopic, sumOf } from "@pulsewire/workbench/topics/contents";
+import { cursorOf, entriesIn, entriesOf, ledgerSizes, openRuns } from "@pulsewire/workbench/topics/positions";
+import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { contains } from "../move/policy-values.ts";
+import { printedCommand } from "../target/printed-command.ts";
 import { shortReason } from "../target/remedies.ts";
-import { byTopic, type PlannedCluster, type Step, type TopicStep } from "./steps.ts";
-import { ownPolicy } from "./topic-state.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
+import { answerIn } from "./answer.ts";
+import { ownPolicy } from "./cluster-view.ts";
+import { withMark } from "./marks.ts";
+import { byTopic, isMarking, type PlannedCluster, type Step, type TopicStep } from "./steps.ts";
 
 /** Time limit of a request for all partitions of a topic, in ms. */
 const PARTITIONS_MS = 300_000;
@@ -25,8 +33,7 @@ export interface Failure {
 export async function carryOut(
   steps: readonly Step[],
   cluster: PlannedCluster,
-  clock: Clock,
-  onStep: () => void,
+  onStep: (step: Step) => void,
 ): Promise<Failure[]> {
   const failures: Failure[] = [];
   // A later step could create its topic automatically, with other partitions.
@@ -34,11 +41,14 @@ export async function carryOut(
     for (const step of series) {
       if (failures.some(isLasting)) return;
       try {
-        await take(step, cluster, clock);
+        await take(step, cluster);
       } catch (error) {
-        return void failures.push({ step, error });
+        failures.push({ step, error });
+        // The marks are the last steps of a topic, and none needs another.
+        if (isMarking(step)) continue;
+        return;
       }
-      onStep();
+      onStep(step);
     }
   };
   await untilFailure(steps.filter((step) => "namespace" in step));
@@ -46,22 +56,23 @@ export async function carryOut(
   return failures;
 }
 
-/** Returns what the cluster has answered. The errors of the registry have the same fields, also as the cause of another. */
-export function answerIn(error: unknown): Partial<Pick<AdminError, "code" | "status" | "reason" | "topic">> {
-  return [error, (error as Error).cause].find((own) => "status" in Object(own)) ?? {};
-}
-
 /** Returns whether further requests are useless: the role lacks a right, or the cluster does not answer. */
-export function isLasting({ error }: Pick<Failure, "error">): boolean {
-  if (error instanceof Rejected) return false;
+export function isLasting({ step, error }: Partial<Failure>): boolean {
+  if (error instanceof Rejected || refusesMarks({ step, error })) return false;
   const { status } = answerIn(error);
   return status === undefined || status === 401 || status === 403;
+}
+
+/** Returns whether a step has failed because the cluster lacks the route for marks, or the role lacks the right. */
+export function refusesMarks({ step, error }: { readonly step?: Step | undefined; readonly error?: unknown }): boolean {
+  return step !== undefined && isMarking(step) && (isDenied(error) || [404, 405].includes(answerIn(error).status ?? 0));
 }
 
 /** A step that the cluster has not accepted, with its remedy. */
 class Rejected extends UsageError {}
 
-async function take(step: Step, { admin, registry }: PlannedCluster, clock: Clock): Promise<void> {
+async function take(step: Step, cluster: PlannedCluster): Promise<void> {
+  const { admin, registry, clock } = cluster;
   const slow = { timeoutMs: PARTITIONS_MS };
   switch (step.action) {
     case "create-namespace":
@@ -80,17 +91,62 @@ async function take(step: Step, { admin, registry }: PlannedCluster, clock: Cloc
       if (typeof result !== "number") throw new Rejected(`The schema is incompatible: ${result.reason}`);
       return;
     }
-    case "create-subscription": {
-      const { name, initialPosition, properties } = step.subscription;
-      const at = initialPosition === "Earliest" ? -1 : Number.MAX_SAFE_INTEGER;
-      // Brokers ignore the properties of a consumer whose subscription exists.
-      const body = { ledgerId: at, entryId: at, ...(Object.keys(properties).length > 0 && { properties }) };
-      await each(step.partitions ?? [step.topic], (topic) =>
-        created(admin.request("PUT", subscriptionAdminPath(topic, name), { body, ...slow })),
-      );
-      return;
-    }
+    case "create-subscription":
+      return createSubscription(cluster, step);
+    case "mark-subscription":
+      return markSubscription(admin, step);
   }
+}
+
+async function createSubscription(
+  cluster: PlannedCluster,
+  { topic, partitions, subscription, mark }: TopicStep & { readonly action: "create-subscription" },
+): Promise<void> {
+  const { name, initialPosition, isReplicated } = subscription;
+  const at = initialPosition === "Earliest" ? -1 : Number.MAX_SAFE_INTEGER;
+  // Brokers ignore the properties of a consumer whose subscription exists.
+  const properties = withMark(subscription.properties, mark);
+  const body = { ledgerId: at, entryId: at, ...(Object.keys(properties).length > 0 && { properties }) };
+  const request = { body, timeoutMs: PARTITIONS_MS, ...(isReplicated && { query: { replicated: true } }) };
+  await each(partitions ?? [topic], (part) =>
+    created(cluster.admin.request("PUT", subscriptionAdminPath(part, name), request)).catch(async (error: unknown) => {
+      if (initialPosition === "Earliest" && !isLasting({ error })) await requireAtStart(cluster, part, name, error);
+      throw error;
+    }),
+  );
+}
+
+/** Pulsar creates a subscription at the end, and then moves it. If only the move fails, the next plan would be empty. */
+async function requireAtStart(
+  { admin, target }: PlannedCluster,
+  topic: string,
+  subscription: string,
+  error: unknown,
+): Promise<void> {
+  const parts = await readLogs(admin, (await readTopic(admin, topic))?.parts ?? []);
+  const skipped = sumOf(parts, ({ log }) => {
+    const cursor = log && cursorOf(log.cursors, subscription);
+    return log && cursor ? entriesOf(ledgerSizes(log)) - entriesIn(openRuns(ledgerSizes(log), cursor)) : 0;
+  });
+  if (skipped === 0) return;
+  const replay = printedCommand(target, "replay", [shownTopic(topic)], { subscription, since: "earliest" });
+  throw new UsageError(
+    `The cluster has created it, but has not moved it to the first message: ${shortReason(answerIn(error).reason ?? "").replace(/\.$/, "")}. ` +
+      `It would skip ${counted(skipped, "entry", "entries")}, and a later run cannot notice that. Run \`${replay}\``,
+  );
+}
+
+/** Pulsar replaces all properties, so this reads them first. */
+async function markSubscription(
+  admin: PulsarAdmin,
+  { partitions, subscription: { name }, mark }: TopicStep & { readonly action: "mark-subscription" },
+): Promise<void> {
+  await each(partitions, async (part) => {
+    const own = subscriptionsIn(await admin.topics.stats(part)).get(name);
+    if (own === undefined) return;
+    const body = withMark(own.subscriptionProperties ?? {}, mark);
+    await admin.request("PUT", `${subscriptionAdminPath(part, name)}/properties`, { body });
+  });
 }
 
 /** Waits until the policy can be read. Before Pulsar 4, the next write would otherwise start from the old policies. */

@@ -5,7 +5,7 @@ import { fromFlags } from "../target/sources.ts";
 import { targetOf } from "../target/target.ts";
 import { shownTopic } from "../terminal/shown-topic.ts";
 import { planOf } from "./plan.ts";
-import { stepText } from "./plan-text.ts";
+import { firstSentence, stepText } from "./plan-text.ts";
 import { plannedCluster } from "./steps.ts";
 import type { Wanted } from "./wanted-modules.ts";
 
@@ -31,7 +31,7 @@ export async function differencesOf(
         step.action === "set-policy" ? [`${shownTopic(step.topic)}: apply would ${stepText(step)}.`] : [],
       ),
       // The notice is short, and `apply` prints the ways out.
-      conflicts: conflicts.map(({ topic, message }) => `${shownTopic(topic)}: ${message.replace(/\. .*/s, ".")}`),
+      conflicts: conflicts.map(({ topic, message }) => `${shownTopic(topic)}: ${firstSentence(message)}`),
     };
   } catch (error) {
     const reason = explainFailure(target, error);

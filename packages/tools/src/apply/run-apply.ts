@@ -1,5 +1,5 @@
 import { pause, type ServerRuntime } from "@pulsewire/runtime";
-import { counted, formatBytes } from "@pulsewire/runtime/units";
+import { counted } from "@pulsewire/runtime/units";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 import type { SchemaRules } from "../schema/schema-rules.ts";
@@ -13,10 +13,20 @@ import { confirm } from "../terminal/confirm.ts";
 import { formatJson } from "../terminal/json.ts";
 import { Progress } from "../terminal/progress.ts";
 import { shownTopic } from "../terminal/shown-topic.ts";
-import { answerIn, carryOut, type Failure, isLasting } from "./carry-out.ts";
+import { answerIn } from "./answer.ts";
+import { carryOut, type Failure, isLasting, refusesMarks } from "./carry-out.ts";
 import { planOf } from "./plan.ts";
-import { planLines, stepText } from "./plan-text.ts";
-import { needsConfirmation, type Plan, type PlannedCluster, plannedCluster, type Step } from "./steps.ts";
+import { planLines, riskText, stepText } from "./plan-text.ts";
+import {
+  isMarking,
+  needsConfirmation,
+  type Plan,
+  type PlannedCluster,
+  plannedCluster,
+  type Risky,
+  type Step,
+  type TopicStep,
+} from "./steps.ts";
 import { loadWanted, type Wanted } from "./wanted-modules.ts";
 
 export interface ApplyOptions extends TargetOptions {
@@ -24,11 +34,16 @@ export interface ApplyOptions extends TargetOptions {
   readonly check?: true;
   readonly yes?: true;
   readonly json?: true;
+  readonly owner?: string;
 }
 
 /** How often the command carries out a plan. Simultaneous runs make each other's steps fail. */
 const PASSES_MAX = 4;
 const PAUSE_MS = 250;
+/** The number of steps that the question repeats. */
+const ASKED_MAX = 3;
+
+const NO_MARKS = "The cluster does not store the marks of subscriptions, so the command cannot find leftovers.";
 
 /** The end of a run. The plan is the first one, or the last one after a failure. */
 interface Outcome extends Plan {
@@ -47,8 +62,8 @@ export async function runApply(
   const target = await resolveTarget(options, process.env);
   try {
     const cluster = plannedCluster(target, runtime, rules);
-    await using wanted = await loadWanted(modules, runtime.clock);
-    const { status, summary, steps, conflicts, warnings } = await new Run(
+    await using wanted = await loadWanted(modules, runtime.clock, { owner: options.owner });
+    const { status, summary, steps, conflicts, warnings, leftovers } = await new Run(
       wanted,
       cluster,
       target,
@@ -56,7 +71,7 @@ export async function runApply(
       runtime,
     ).outcome();
     const code = status === "up-to-date" || status === "applied" || (status === "differs" && !options.check) ? 0 : 1;
-    if (options.json) console.log(formatJson({ status, summary, steps, conflicts, warnings }));
+    if (options.json) console.log(formatJson({ status, summary, steps, conflicts, warnings, leftovers }));
     else
       (status === "unconfirmed" || status === "failed" ? console.error : console.log)(
         summary.map(printable).join("\n"),
@@ -84,6 +99,9 @@ class Run {
   readonly #target: Target;
   readonly #options: ApplyOptions;
   readonly #runtime: ServerRuntime;
+  /** The marks that are set, or that the cluster refuses. Another run can take a mark back at once. */
+  readonly #marked = new Set<string>();
+  #refusesMarks = false;
 
   constructor(wanted: Wanted, cluster: PlannedCluster, target: Target, options: ApplyOptions, runtime: ServerRuntime) {
     this.#wanted = wanted;
@@ -96,21 +114,29 @@ class Run {
   async outcome(): Promise<Outcome> {
     const { dryRun, check, json, yes } = this.#options;
     const plan = await this.#plan();
-    const end = (status: Outcome["status"], line: string): Outcome => ({ ...plan, status, summary: [line] });
+    const left = plan.leftovers.length === 0 ? "" : ` It leaves ${counted(plan.leftovers.length, "leftover")} to you.`;
+    const end = (status: Outcome["status"], line: string): Outcome => ({
+      ...plan,
+      status,
+      summary: [...(this.#refusesMarks ? [NO_MARKS] : []), line],
+    });
     const url = shownUrl(adminUrlOf(this.#target).value);
     const risky = plan.steps.filter(needsConfirmation);
     this.#print(plan);
     if (plan.conflicts.length > 0) {
       return end("conflict", `${counted(plan.conflicts.length, "conflict")} with ${url}. Nothing was changed.`);
     }
-    if (plan.steps.length === 0) {
-      return end("up-to-date", `${url} is up to date: ${counted(this.#wanted.topics.length, "topic")} checked.`);
-    }
-    const changes = counted(plan.steps.length, "change");
-    if (dryRun || check) {
+    const onlyReads = dryRun || check;
+    const nothingToDo = (): Outcome =>
+      left === ""
+        ? end("up-to-date", `${url} is up to date: ${counted(this.#wanted.topics.length, "topic")} checked.`)
+        : end("differs", `The command has nothing to change at ${url}.${left}`);
+    if (onlyReads ? plan.steps.every(isMarking) : plan.steps.length === 0) return nothingToDo();
+    if (onlyReads) {
+      const changes = counted(plan.steps.length, "change");
       const asking =
         risky.length === 0 ? "" : ` It asks before ${risky.length === 1 ? "the one" : "those"} marked with !.`;
-      return end("differs", `The command would make ${changes} at ${url}.${asking} Nothing was changed.`);
+      return end("differs", `The command would make ${changes} at ${url}.${asking}${left} Nothing was changed.`);
     }
     try {
       // The question needs its plan, also beside JSON.
@@ -120,7 +146,11 @@ class Run {
       if (!(error instanceof UsageError)) throw error;
       return end("unconfirmed", error.message);
     }
-    return (await this.#converge(plan)) ?? end("applied", `Made ${changes} at ${url}.`);
+    const failure = await this.#converge(plan);
+    const made = plan.steps.filter((step) => !(this.#refusesMarks && isMarking(step))).length;
+    return (
+      failure ?? (made === 0 ? nothingToDo() : end("applied", `Made ${counted(made, "change")} at ${url}.${left}`))
+    );
   }
 
   /** Carries out a plan until a new one is empty. Resolves with an outcome only after a failure. */
@@ -141,7 +171,8 @@ class Run {
       if (failures.some(isLasting)) return failed(...lines);
       if (failures.length > 0 || pass > 1) await pause(clock, pass * PAUSE_MS * (1 + random.float()));
       try {
-        plan = await this.#plan();
+        const next = await this.#plan();
+        plan = { ...next, steps: next.steps.filter((step) => !this.#marked.has(keyOf(step))) };
       } catch (error) {
         // Another run can be in the middle of a step.
         if (pass === PASSES_MAX || isLasting({ error })) return failed(...lines, explained(this.#target, error));
@@ -174,7 +205,15 @@ class Run {
   async #carryOut(steps: readonly Step[]): Promise<Failure[]> {
     let count = 0;
     using _ = new Progress(this.#runtime.clock, () => `Made ${count} of ${counted(steps.length, "change")}`);
-    return await carryOut(steps, this.#cluster, this.#runtime.clock, () => count++);
+    const all = await carryOut(steps, this.#cluster, (step) => {
+      count++;
+      if (isMarking(step)) this.#marked.add(keyOf(step));
+    });
+    for (const { step } of all.filter(refusesMarks)) {
+      this.#marked.add(keyOf(step));
+      this.#refusesMarks = true;
+    }
+    return all.filter((failure) => !refusesMarks(failure));
   }
 
   #print(plan: Plan, ...head: string[]): void {
@@ -194,18 +233,11 @@ function keyOf(step: Step): string {
   return JSON.stringify(["topic" in step && step.topic, step.action, name]);
 }
 
-function effectOf(
-  steps: readonly (Step & { readonly topic: string; readonly storedBytes: number })[],
-  url: string,
-): string {
-  const sizes = [...new Map(steps.map(({ topic, storedBytes }) => [topic, storedBytes])).values()];
-  const stored = formatBytes(sizes.reduce((sum, bytes) => sum + bytes, 0));
-  const has = (action: Step["action"]): boolean => steps.some((step) => step.action === action);
-  return [
-    `The steps marked with ! change ${counted(sizes.length, "topic")} with ${stored} of messages at ${url}.`,
-    ...(has("set-policy") ? ["A shorter retention or TTL deletes messages."] : []),
-    ...(has("create-subscription")
-      ? ["The backlog of a new subscription can exceed a quota, which stops producers."]
-      : []),
-  ].join(" ");
+/** Names each step that needs the confirmation, with what it can do. */
+function effectOf(steps: readonly (TopicStep & Risky)[], url: string): string {
+  const named = steps
+    .slice(0, ASKED_MAX)
+    .map((step) => `${shownTopic(step.topic)}: ${stepText(step)}. ${riskText(step)}`);
+  const more = steps.length > ASKED_MAX ? [`The plan shows ${steps.length - ASKED_MAX} more.`] : [];
+  return [`The steps marked with ! can lose, repeat or block messages at ${url}.`, ...named, ...more].join(" ");
 }

@@ -1,12 +1,23 @@
+import { isDenied } from "@pulsewire/workbench/admin/requests";
 import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
 import { subscriptionInName } from "@pulsewire/workbench/letters/letter-topics";
 import { about, type Definition, type Version } from "@pulsewire/workbench/schemas/definition";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { requireFittingDefaults } from "../schema/cluster/change.ts";
-import { admitProducer, changeOf, registered, SPACES_REMOVED, type Subject } from "../schema/modules/admission.ts";
+import {
+  admitConsumer,
+  admitProducer,
+  changeOf,
+  registered,
+  SPACES_REMOVED,
+  type Subject,
+} from "../schema/modules/admission.ts";
 import type { Offers } from "../schema/modules/module-host.ts";
 import { printedCommand } from "../target/printed-command.ts";
-import type { PlannedCluster, Remark, TopicStep } from "./steps.ts";
+import { answerIn } from "./answer.ts";
+import type { ClusterView } from "./cluster-view.ts";
+import { once } from "./once.ts";
+import type { Plan, PlannedCluster, Remark, TopicStep } from "./steps.ts";
 import type { Wanted } from "./wanted-modules.ts";
 
 /** What a topic's schema needs. All members are missing if it is up to date. */
@@ -20,23 +31,64 @@ interface SchemaOutcome {
 export class SchemaPlan {
   readonly #cluster: PlannedCluster;
   readonly #wanted: Wanted;
-  readonly #hasNamespace: (topic: string) => Promise<boolean>;
+  readonly #view: ClusterView;
   readonly #topics: ReadonlyMap<string, WantedTopic>;
   readonly #versions = new Map<string, Promise<Version[]>>();
+  readonly #outcomes = new Map<string, Promise<SchemaOutcome>>();
   readonly #own = new Map<string, Promise<SchemaOutcome>>();
 
-  constructor(cluster: PlannedCluster, wanted: Wanted, hasNamespace: (topic: string) => Promise<boolean>) {
+  constructor(cluster: PlannedCluster, wanted: Wanted, view: ClusterView) {
     this.#cluster = cluster;
     this.#wanted = wanted;
-    this.#hasNamespace = hasNamespace;
+    this.#view = view;
     this.#topics = new Map(wanted.topics.map((topic) => [topic.name, topic]));
   }
 
-  async of(topic: WantedTopic): Promise<SchemaOutcome> {
+  async of(topic: WantedTopic): Promise<Partial<Plan>> {
+    const { step, conflict, warning } = await this.#outcome(topic);
+    return { steps: step ? [step] : [], conflicts: conflict ? [conflict] : [], warnings: warning ? [warning] : [] };
+  }
+
+  /** Resolves with the lines that say why a topic rejects a consumer's schema after the plan, if it does. */
+  async objectionsToConsumer(topic: WantedTopic, schema: object | undefined): Promise<string[] | undefined> {
+    if (schema === undefined) return undefined;
+    try {
+      const { step, conflict } = await this.#outcome(topic);
+      const now = await this.#subject(topic);
+      const version = (now.versions.at(-1)?.version ?? -1) + 1;
+      const versions = [...now.versions, ...(step ? [{ ...step.schema, version, timestamp: 0 }] : [])];
+      const hasNamespace = await this.#hasNamespace(topic.name);
+      if (conflict !== undefined || (versions.length === 0 && !hasNamespace)) return undefined;
+      const subject = { ...now, versions };
+      const offers = await this.#wanted.offersOf(schema, registered(subject));
+      // What passes the strictest strategy needs no request.
+      if ((await admitConsumer(subject, offers, "FULL_TRANSITIVE")).isAccepted) return undefined;
+      const tested = now.versions.at(-1) ?? changeOf(subject, offers.producer.info)?.definition;
+      const strategy = hasNamespace && tested ? await now.registry.strategy(topic.name, tested) : undefined;
+      const { isAccepted, lines } = await admitConsumer(subject, offers, strategy);
+      return isAccepted ? undefined : shown(lines);
+    } catch (error) {
+      // The topic can belong to another tenant.
+      if (isDenied(answerIn(error))) return undefined;
+      throw error;
+    }
+  }
+
+  async #hasNamespace(topic: string): Promise<boolean> {
+    return (await this.#view.missingAround(topic)) === undefined;
+  }
+
+  #outcome(topic: WantedTopic): Promise<SchemaOutcome> {
+    return once(this.#outcomes, topic.name, () => this.#newOutcome(topic));
+  }
+
+  async #newOutcome(topic: WantedTopic): Promise<SchemaOutcome> {
     const inherited = await this.#inherited(topic, new Set([topic.name]));
     if (inherited === undefined) return this.#ownOutcome(topic);
     const { latest: info } = registered({ ...(await this.#subject(topic)), versions: [inherited] });
     const outcome = await this.#admit(topic, { producer: { info }, fallback: undefined });
+    // The step of the source has the details.
+    if (outcome.step !== undefined) return { step: { ...outcome.step, details: [] } };
     const { kind, sources = [] } = topic.letters ?? {};
     // Topics with different schemas can share a dead-letter topic that has a name of its own.
     const mayBeShared = kind === "dead-letter" && sources.every((name) => !subscriptionInName(topic.name, name));
@@ -61,8 +113,9 @@ export class SchemaPlan {
 
   #ownOutcome(topic: WantedTopic): Promise<SchemaOutcome> {
     return once(this.#own, topic.name, async () => {
-      if (topic.definition === undefined) return {};
-      return this.#admit(topic, await this.#wanted.offersOf(topic.definition, registered(await this.#subject(topic))));
+      const schema = topic.definition?.schema;
+      if (schema === undefined) return {};
+      return this.#admit(topic, await this.#wanted.offersOf(schema, registered(await this.#subject(topic))));
     });
   }
 
@@ -85,7 +138,9 @@ export class SchemaPlan {
     const { definition: schema, version, hasSpaces, isAccepted, lines } = admission;
     if (version !== undefined || (isAccepted && schema === undefined)) return {};
     if (hasSpaces) throw new UsageError(`${origin}: ${SPACES_REMOVED}`);
-    if (schema !== undefined) return { step: { topic, action: "register-schema", schema, isFirst } };
+    if (schema !== undefined) {
+      return { step: { topic, action: "register-schema", schema, isFirst, details: shown(lines.slice(1)) } };
+    }
     const strategy = printedCommand(
       this.#cluster.target,
       "admin topicPolicies set-schema-compatibility-strategy",
@@ -95,12 +150,11 @@ export class SchemaPlan {
     // No strategy helps if the client itself rejects the topic.
     const allow = offers.producer.error === undefined ? ` A less strict strategy can allow it: \`${strategy}\`.` : "";
     const message = `The schema is incompatible. Change it, or use a topic with another name.${allow}`;
-    return { conflict: { topic, origin, cause: "schema", message, details: lines.filter((line) => line !== "") } };
+    return { conflict: { topic, origin, cause: "schema", message, details: shown(lines) } };
   }
 }
 
-/** Returns the result of the first call for a key. */
-export function once<T>(results: Map<string, T>, key: string, compute: () => T): T {
-  if (!results.has(key)) results.set(key, compute());
-  return results.get(key) as T;
+/** Leaves out the client's advice to delete the topic, which is meant for development. */
+function shown(lines: readonly string[]): string[] {
+  return lines.filter((line) => line !== "").map((line) => line.replace(/ in development, start afresh:[^;]*;/, ""));
 }

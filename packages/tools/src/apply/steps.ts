@@ -1,6 +1,6 @@
 import type { TopicSetupPolicies } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import type { ServerRuntime } from "@pulsewire/runtime";
+import type { Clock, ServerRuntime } from "@pulsewire/runtime";
 import type { WantedSubscription } from "@pulsewire/workbench/definitions/wanted-topics";
 import type { Definition } from "@pulsewire/workbench/schemas/definition";
 import { type Registry, registryOf } from "../schema/cluster/registry.ts";
@@ -17,40 +17,86 @@ export interface PlannedCluster {
   readonly admin: PulsarAdmin;
   readonly registry: Registry;
   readonly rules: SchemaRules;
+  readonly clock: Clock;
 }
 
 /** Prepares the requests to a cluster. Throws a `UsageError`. */
 export function plannedCluster(target: Target, runtime: ServerRuntime, rules: SchemaRules): PlannedCluster {
   const admin = new PulsarAdmin({ ...adminOptionsOf(target, runtime), timeoutMs: REQUEST_MS });
-  return { target, admin, registry: registryOf(target, runtime), rules };
+  return { target, admin, registry: registryOf(target, runtime), rules, clock: runtime.clock };
 }
 
-export type Policy = keyof TopicSetupPolicies;
+export type Policy = keyof TopicSetupPolicies | "subscriptionExpirationTime";
+
+/** The value of a policy that a topic obeys. */
+export interface InEffect {
+  /** `null` if the cluster does not tell. */
+  readonly value: unknown;
+  /** Whether it is that of the namespace or the brokers. */
+  readonly isInherited: boolean;
+  /** Set if it is the topic's value for all clusters. */
+  readonly isGlobal?: true;
+}
+
+export type RiskKind =
+  | "shorter-retention"
+  | "shorter-ttl"
+  | "unknown-value"
+  | "deduplication"
+  | "topic-deletion"
+  | "stored-messages";
+
+/** The fields of a step that can lose, repeat or block messages, and so needs a confirmation. */
+export interface Risky {
+  /** The size of the messages that the topic stores. Above 0. */
+  readonly storedBytes: number;
+  /** `entries` is the number of entries that are dropped or delivered at once, if it is known. */
+  readonly risk: { readonly kind: RiskKind; readonly entries?: number };
+}
+
+/** Says which module declares a subscription. */
+export interface Mark {
+  readonly owner: string;
+  /** Set if the subscription's retry topic lacks the default name. */
+  readonly retryTopic?: string;
+}
 
 /** One change of a topic. */
-export type TopicStep = { readonly topic: string } & (
-  | { readonly action: "create-topic"; readonly partitions: number }
-  | { readonly action: "create-missing-partitions"; readonly count: number }
-  | {
-      readonly action: "set-policy";
-      readonly policy: Policy;
-      readonly value: unknown;
-      /** False for a policy that only keeps an idle topic from being deleted. */
-      readonly isDeclared: boolean;
-      /** Missing for a new topic. `value` is `null` if the cluster reports none. */
-      readonly inEffect?: { readonly value: unknown; readonly isInherited: boolean };
-      /** The size of the topic's messages. Above 0, the step needs a confirmation. */
-      readonly storedBytes: number;
-    }
-  | { readonly action: "register-schema"; readonly schema: Definition; readonly isFirst: boolean }
-  | {
-      readonly action: "create-subscription";
-      readonly subscription: WantedSubscription;
-      /** The partitions that lack it, if others have it. */
-      readonly partitions?: readonly string[];
-      readonly storedBytes: number;
-    }
-);
+export type TopicStep = { readonly topic: string } & Partial<Risky> &
+  (
+    | { readonly action: "create-topic"; readonly partitions: number }
+    | { readonly action: "create-missing-partitions"; readonly count: number }
+    | {
+        readonly action: "set-policy";
+        readonly policy: Policy;
+        readonly value: unknown;
+        /** False for a policy that only keeps an idle topic or its letters from being deleted. */
+        readonly isDeclared: boolean;
+        /** Missing for a declared policy of a new topic. */
+        readonly inEffect?: InEffect;
+      }
+    | {
+        readonly action: "register-schema";
+        readonly schema: Definition;
+        readonly isFirst: boolean;
+        /** Lines that name the fields which old or new readers cannot read. */
+        readonly details?: readonly string[];
+      }
+    | {
+        readonly action: "create-subscription";
+        readonly subscription: WantedSubscription;
+        /** The partitions that lack it, if others have it. */
+        readonly partitions?: readonly string[];
+        readonly mark?: Mark;
+      }
+    | {
+        readonly action: "mark-subscription";
+        readonly subscription: WantedSubscription;
+        /** The topic or the partitions that lack the mark. */
+        readonly partitions: readonly string[];
+        readonly mark: Mark;
+      }
+  );
 
 export type Step = { readonly action: "create-namespace"; readonly namespace: string } | TopicStep;
 
@@ -59,10 +105,29 @@ export interface Remark {
   readonly topic: string;
   /** The module and the export. */
   readonly origin: string;
-  readonly cause: "missing-tenant" | "missing-topic" | "partitions" | "schema" | "no-topic-policies";
+  readonly cause:
+    | "missing-tenant"
+    | "missing-topic"
+    | "partitions"
+    | "schema"
+    | "subscription"
+    | "ttl"
+    | "no-topic-policies"
+    | "reference";
   /** Sentences that name the problem and the way out. */
   readonly message: string;
   readonly details?: readonly string[];
+}
+
+/** A subscription that has the mark of a module which no longer defines it. */
+export interface Leftover {
+  readonly topic: string;
+  readonly subscription: string;
+  readonly owner: string;
+  /** The number of unacknowledged entries. */
+  readonly backlog: number;
+  /** The command that deletes it, also on its retry topic. */
+  readonly command: string;
 }
 
 /** The differences between definitions and a cluster. */
@@ -72,11 +137,25 @@ export interface Plan {
   /** What prevents all steps. */
   readonly conflicts: readonly Remark[];
   readonly warnings: readonly Remark[];
+  readonly leftovers: readonly Leftover[];
 }
 
-/** Returns whether a step can delete stored messages, or can stop producers with a new backlog. */
-export function needsConfirmation(step: Step): step is TopicStep & { readonly storedBytes: number } {
-  return "storedBytes" in step && step.storedBytes > 0;
+export function joined(plans: readonly Partial<Plan>[]): Plan {
+  return {
+    steps: plans.flatMap(({ steps = [] }) => steps),
+    conflicts: plans.flatMap(({ conflicts = [] }) => conflicts),
+    warnings: plans.flatMap(({ warnings = [] }) => warnings),
+    leftovers: plans.flatMap(({ leftovers = [] }) => leftovers),
+  };
+}
+
+export function needsConfirmation(step: Step): step is TopicStep & Risky {
+  return "risk" in step;
+}
+
+/** Returns whether a step only marks a subscription. A missing or different mark is no difference. */
+export function isMarking(step: Step): boolean {
+  return step.action === "mark-subscription";
 }
 
 /** Returns the steps of each topic. */

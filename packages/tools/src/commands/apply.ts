@@ -1,5 +1,5 @@
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { type Command, CommanderError } from "commander";
+import { type Command, CommanderError, InvalidArgumentError } from "commander";
 import type { ApplyOptions } from "../apply/run-apply.ts";
 import { CliParser, examples } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
@@ -10,7 +10,7 @@ import { withTargetOptions } from "../target/target-options.ts";
 
 const DESCRIPTION = `Sets up any Pulsar cluster for the topics and subscriptions that modules define.
 
-Prints a plan, and creates namespaces, topics with a setup, their policies and schemas, subscriptions, and retry and dead-letter topics. It removes none of these, and changes no number of partitions. It asks before it changes a policy of a topic that stores messages, or adds a subscription to such a topic.`;
+Prints a plan, and creates namespaces, topics with a setup, their policies and schemas, subscriptions, and retry and dead-letter topics. It removes none of these, and changes no number of partitions. It uses only the setups of the named modules' packages, and names the subscriptions that the modules no longer define. It asks before a step that can lose, repeat or block messages.`;
 
 /** Returns the command that brings a cluster in line with definitions. */
 export function applyCommand(loadRules: () => Promise<SchemaRules>): CliCommand {
@@ -32,6 +32,11 @@ export function applyCommand(loadRules: () => Promise<SchemaRules>): CliCommand 
   };
 }
 
+function ownerName(text: string): string {
+  if (text.trim() === "") throw new InvalidArgumentError("It must not be empty.");
+  return text;
+}
+
 function parser(): Command {
   const command = new CliParser("pulsewire apply")
     .description(DESCRIPTION)
@@ -40,8 +45,9 @@ function parser(): Command {
       "JavaScript or TypeScript modules that export results of defineTopic and defineSubscription",
     )
     .option("--dry-run", "only print the plan; exit with 1 for a conflict, or with 2 after a failure")
-    .option("--check", "as --dry-run, but exit with 1 for any difference")
-    .option("-y, --yes", "do not ask before changing topics that store messages")
+    .option("--check", "as --dry-run, but exit with 1 for any difference or leftover")
+    .option("-y, --yes", "do not ask before a step that can lose, repeat or block messages")
+    .option("--owner <name>", "the mark of the subscriptions (default: each module's package and path)", ownerName)
     .option("--json", "print the plan and the result as JSON")
     .addHelpText(
       "after",

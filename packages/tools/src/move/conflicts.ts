@@ -4,6 +4,7 @@ import { partitionName, partitionNames } from "@pulsewire/workbench/topics/topic
 import { printedCommand } from "../target/printed-command.ts";
 import { isCompacted } from "./compaction.ts";
 import { type MovedNamespace, type MovedTopic, readStates } from "./inventory.ts";
+import { appliedValue, topicOwner } from "./policy-values.ts";
 import { findSharedPolicies } from "./shared-namespace.ts";
 import type { Sides } from "./sides.ts";
 
@@ -95,7 +96,7 @@ async function replicationObstacleOf(
   if (clusters?.includes(targetAlias) === false && !(await read("replication"))) {
     return `${name} has a global replication policy without the target. Remove it, or set a local one`;
   }
-  if (!(await read<number>("messageTTL", { applied: true }))) return undefined;
+  if (!(await appliedValue(source, topicOwner(name), "messageTTL"))) return undefined;
   for (const stored of partitionNames({ name }, partitions)) {
     if (!(await isCompacted(source, stored))) continue;
     return `${name} is compacted, and would lose the keys that are older than its messageTTL. Set the topic's messageTTL to 0 for the move`;

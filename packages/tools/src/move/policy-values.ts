@@ -34,13 +34,15 @@ export async function ownValue(admin: PulsarAdmin, owner: Owner, policy: string)
     read(admin, owner, policy),
     owner.scope === "namespace" ? undefined : read(admin, owner, policy, { isGlobal: true }),
   ]);
-  const values = local === false && global === true ? [await appliedValue(admin, owner, policy)] : [local, global];
-  return values.find((value) => isSet(policy, value));
+  return [local, global].find((value) => isSet(policy, value));
 }
 
-/** Resolves with the value that a topic has itself, or inherits from its namespace or broker. */
-export function appliedValue(admin: PulsarAdmin, topic: Owner, policy: string): Promise<unknown> {
-  return read(admin, topic, policy, { applied: true });
+/**
+ * Resolves with the value that a topic has itself, or inherits from its namespace or broker. Pulsar's `applied=true` alone
+ * would miss a global value.
+ */
+export async function appliedValue(admin: PulsarAdmin, topic: Owner, policy: string): Promise<unknown> {
+  return (await ownValue(admin, topic, policy)) ?? read(admin, topic, policy, { applied: true });
 }
 
 /** Resolves with whether a topic keeps acknowledged messages. */
@@ -61,13 +63,19 @@ export async function read(
   try {
     return await ifExists(admin.request("GET", `${path}/${policy}`, { query }));
   } catch (error) {
-    if (error instanceof AdminError && error.status === 405) return undefined;
+    if (lacksPolicies(error)) return undefined;
     throw error;
   }
 }
 
+/** Returns whether an error says that the brokers have no policies for single topics. */
+export function lacksPolicies(error: unknown): boolean {
+  // Pulsar 2.10 and 3.0 without system topics have no status of their own for that.
+  return error instanceof AdminError && (error.status === 405 || error.reason.includes("service is disabled"));
+}
+
 /** Brokers return an empty array or object for some policies that are not set. */
-function isSet(policy: string, value: unknown): boolean {
+export function isSet(policy: string, value: unknown): boolean {
   if (value === undefined || value === null || value === UNSET[policy]) return false;
   return typeof value !== "object" || Object.keys(value).length > 0;
 }

@@ -3,7 +3,7 @@ import type { AdminError } from "@pulsewire/client/admin";
 
 const REQUESTS_AT_ONCE = 10;
 
-function answerIn(error: unknown): Partial<Pick<AdminError, "status" | "code">> {
+function answerIn(error: unknown): Partial<Pick<AdminError, "status" | "code" | "reason">> {
   return error ?? {};
 }
 
@@ -37,7 +37,9 @@ export async function created(request: Promise<void>): Promise<void> {
   try {
     await request;
   } catch (error) {
-    if (answerIn(error).status !== 409) throw error;
+    // Pulsar has the same status for other reasons, such as a limit of subscriptions.
+    const { status, reason = "" } = answerIn(error);
+    if (status !== 409 || !/already/i.test(reason)) throw error;
   }
 }
 

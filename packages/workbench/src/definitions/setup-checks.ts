@@ -1,6 +1,6 @@
 import type { TopicSetup, TopicSetupPolicies } from "@pulsewire/client";
 import { checkOptions, parseTopic, ruleOf, subscriptionPath, wholeNumber } from "@pulsewire/client/resolvers";
-import { hasOneZeroLimit, PARTITIONS_MAX } from "../topics/rules.ts";
+import { hasOneZeroLimit, PARTITIONS_MAX, RETENTION_MINUTES_MAX } from "../topics/rules.ts";
 
 /** Other policies are missing in Pulsar 2.10, or can lock clients out. */
 const POLICIES: Readonly<Record<keyof TopicSetupPolicies, true>> = {
@@ -15,11 +15,14 @@ const POLICIES: Readonly<Record<keyof TopicSetupPolicies, true>> = {
 const INT_MAX = 2 ** 31 - 1;
 
 /** Throws for an unknown field or policy, and for a value that every broker rejects. */
-export function checkSetup(setup: TopicSetup): void {
+export function checkSetup(topic: string, setup: TopicSetup): void {
   checkOptions("setup", setup, { partitions: true, policies: true });
   const { partitions, policies = {} } = setup;
   wholeNumber("setup.partitions", partitions, 1, 1);
   checkSize("setup.partitions", partitions, PARTITIONS_MAX);
+  if (partitions !== undefined && parseTopic(topic).localName.includes("-partition-")) {
+    throw new TypeError("the name of a topic with setup.partitions cannot contain -partition-");
+  }
   checkOptions("setup.policies", policies, POLICIES);
   for (const [policy, value] of Object.entries(policies)) {
     if (value === undefined) continue;
@@ -29,6 +32,11 @@ export function checkSetup(setup: TopicSetup): void {
   const { retention } = policies;
   if (retention !== undefined && hasOneZeroLimit(retention)) {
     throw new TypeError("setup.policies.retention must have 0 for both limits or for neither; -1 means no limit");
+  }
+  if (retention !== undefined && retention.retentionTimeInMinutes > RETENTION_MINUTES_MAX) {
+    throw new TypeError(
+      `setup.policies.retention.retentionTimeInMinutes must be at most ${RETENTION_MINUTES_MAX}; -1 means no limit`,
+    );
   }
 }
 

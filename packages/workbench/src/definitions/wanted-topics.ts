@@ -31,6 +31,15 @@ export interface WantedSubscription {
   readonly name: string;
   readonly initialPosition: InitialPosition;
   readonly properties: Readonly<Record<string, string>>;
+  readonly isReplicated: boolean;
+}
+
+/** A definition of a subscription that names a topic. */
+export interface WantedConsumer {
+  /** The module that exports it. */
+  readonly module: string;
+  readonly origin: string;
+  readonly options: ResolvedConsumerOptions;
 }
 
 /** What the definitions say about one topic. */
@@ -53,7 +62,11 @@ export interface WantedTopic {
   readonly schema: SchemaInfo | undefined;
   /** Set for a retry or dead-letter topic. `sources` are the full names of other wanted topics. */
   readonly letters: { readonly kind: "retry" | "dead-letter"; readonly sources: readonly string[] } | undefined;
+  /** Whether dead letters return through it. */
+  readonly isReturnTopic: boolean;
+  /** Includes those that the client creates on retry and dead-letter topics. */
   readonly subscriptions: readonly WantedSubscription[];
+  readonly consumers: readonly WantedConsumer[];
 }
 
 /** Brokers delete an empty topic without a subscription after a minute, together with its schema and policies. */
@@ -92,7 +105,7 @@ export function wantedTopics(sources: readonly DefinitionSource[]): WantedTopic[
       }
     };
     read(topics, (definition, origin) => drafts.addTopic(definition, origin));
-    read(subscriptions, (definition, origin) => drafts.addSubscription(definition, origin));
+    read(subscriptions, (definition, origin) => drafts.addSubscription(definition, source.module, origin));
   }
   return drafts.topics();
 }
@@ -123,7 +136,9 @@ interface Draft {
   /** The first definition with a schema and `setup`. */
   definition?: TopicDefinition;
   letters?: { kind: "retry" | "dead-letter"; readonly sources: string[] };
+  isReturnTopic: boolean;
   readonly subscriptions: Map<string, WantedSubscription>;
+  readonly consumers: WantedConsumer[];
   /** The value of each declared fact, and the export that has declared it. */
   readonly facts: Map<string, { readonly value: unknown; readonly origin: string }>;
 }
@@ -140,7 +155,7 @@ class Drafts {
     if (setup === undefined) return;
     const info = infoOf(definition);
     if (info !== undefined) draft.definition ??= definition;
-    checkSetup(setup);
+    checkSetup(name, setup);
     declare(draft, origin, `the schema of ${name}`, info && { ...info, name: "" });
     declare(draft, origin, `the partitions of ${name}`, setup.partitions);
     if (setup.partitions !== undefined) draft.partitions = setup.partitions;
@@ -150,13 +165,18 @@ class Drafts {
     }
   }
 
-  addSubscription(definition: SubscriptionDefinition, origin: string): void {
+  addSubscription(definition: SubscriptionDefinition, module: string, origin: string): void {
     const options = resolveConsumerOptions(definition);
     const { subscription, type, initialPosition, deadLetterPolicy } = options;
     if (options.topicsPattern !== undefined) throw new TypeError("cannot set up a topicsPattern; list its topics");
     if (!options.durable) throw new TypeError("cannot set up a NonDurable subscription, which ends with its consumers");
     const properties = { ...options.subscriptionProperties };
-    const wanted = { name: subscription, initialPosition, properties };
+    const wanted = {
+      name: subscription,
+      initialPosition,
+      properties,
+      isReplicated: options.replicateSubscriptionState,
+    };
     const retry = options.retryPolicy?.retryLetterTopic;
     // The consumer reads its retry topic after all others.
     for (const topic of retry === undefined ? options.topics : options.topics.slice(0, -1)) {
@@ -173,23 +193,27 @@ class Drafts {
         declare(draft, origin, `the ${fact} of the subscription ${subscription} of ${topic}`, value);
       }
       draft.subscriptions.set(subscription, wanted);
+      draft.consumers.push({ module, origin, options });
       if (retry !== undefined) this.#addLetters("retry", retry, topic, origin, wanted);
       else this.#addReturnTopic(options, topic, origin, wanted);
       // Brokers start the initial subscription of a producer at the first message.
       const kept =
-        keeping === undefined ? undefined : { name: keeping, initialPosition: "Earliest" as const, properties: {} };
+        keeping === undefined
+          ? undefined
+          : { name: keeping, initialPosition: "Earliest" as const, properties: {}, isReplicated: false };
       if (dead !== undefined) this.#addLetters("dead-letter", dead, topic, origin, kept);
     }
   }
 
   topics(): WantedTopic[] {
     return [...this.#drafts].map(([name, draft]) => {
-      const { origin, isOwned, partitions, policies, definition, letters } = draft;
+      const { origin, isOwned, partitions, policies, definition, letters, isReturnTopic, consumers } = draft;
       const subscriptions = [...draft.subscriptions.values()];
       const isAtRisk = isOwned && subscriptions.length === 0 && policies.inactiveTopicPolicies === undefined;
       const idlePolicies = isAtRisk ? KEPT : {};
       const schema = this.#schemaOf(name, new Set());
-      return { name, origin, isOwned, partitions, policies, idlePolicies, definition, schema, letters, subscriptions };
+      const setup = { partitions, policies, idlePolicies, definition, schema };
+      return { name, origin, isOwned, ...setup, letters, isReturnTopic, subscriptions, consumers };
     });
   }
 
@@ -220,7 +244,7 @@ class Drafts {
     const { name } = subscription;
     const topic = retryTopicOf(source, name);
     if (topic === undefined || !options.returnTopics?.has(topic.name)) return;
-    const { subscriptions } = this.#draftOf(topic.name, origin, true);
+    const { subscriptions } = Object.assign(this.#draftOf(topic.name, origin, true), { isReturnTopic: true });
     if (!subscriptions.has(name)) subscriptions.set(name, { ...subscription, initialPosition: "Earliest" });
   }
 
@@ -229,7 +253,9 @@ class Drafts {
       origin,
       isOwned: false,
       policies: {},
+      isReturnTopic: false,
       subscriptions: new Map(),
+      consumers: [],
       facts: new Map(),
     };
     this.#drafts.set(name, draft);

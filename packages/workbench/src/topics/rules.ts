@@ -4,6 +4,9 @@ import type { RetentionPolicies } from "@pulsewire/client/admin";
 /** Guards against a typing error: a broker creates all partitions at once, and none can be removed. */
 export const PARTITIONS_MAX = 10_000;
 
+/** Pulsar computes the seconds of a retention in 32 bits, and rejects most longer times. */
+export const RETENTION_MINUTES_MAX = 35_791_394;
+
 /** Returns what is wrong with the last part of a new topic's name. */
 export function mistakeInTopicName(name: string, partitions: number): string | undefined {
   if (name.includes("/") || /^\.\.?$/.test(name)) return "The name of a topic cannot be . or .., or contain a slash.";

@@ -1,3 +1,4 @@
+import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import type { Clock } from "@pulsewire/runtime";
 import { hasLedgersToRelease, type StoredCursor } from "../../managed-ledger/stored-log.ts";
 import { deletionTimeMs } from "../policies/effective-policies.ts";
@@ -6,7 +7,6 @@ import { inTurns } from "../turns/time-slices.ts";
 import { isExpired } from "./housekeeping.ts";
 import { ledgerOptionsOf } from "./ledger-options.ts";
 import type { PersistentTopic } from "./persistent-topic.ts";
-import { DEDUPLICATION_CURSOR } from "./publishing/deduplication.ts";
 import type { FeatureKind, UnloadedTopic } from "./topic-feature.ts";
 
 type CheckedTopic = Pick<PersistentTopic, "housekeeping" | "features" | "isOpen">;

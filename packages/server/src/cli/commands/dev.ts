@@ -4,6 +4,7 @@ import { commandLog } from "../command-log.ts";
 import { devArguments, devParser } from "../dev/dev-arguments.ts";
 import { ignoreInGit, isCuredByReset, resetData } from "../dev/dev-folder.ts";
 import { devForeground, RESET_ADVICE } from "../dev/dev-foreground.ts";
+import { configuredUrls, variablesOf } from "../dev/dev-variables.ts";
 import { ProcessFamily } from "../dev/process-family.ts";
 import { DEV_RETENTION } from "../dev/retention.ts";
 import { END_FAMILY_FLAG } from "../dev/sentries.ts";
@@ -28,11 +29,10 @@ export const dev: ServingCommand = {
     const call = { given, isDefaultFolder };
     let addsRetention = true;
     let notice: string | undefined;
-    // A module with an error must stop the start before a reset deletes anything.
     await using topics =
       modules.length === 0
         ? undefined
-        : await (await loadClient("--topics", () => import("../dev/dev-topics.ts"))).loadDevTopics(modules, runtime);
+        : new (await loadClient("--topics", () => import("../dev/dev-topics.ts"))).DevTopics(modules, runtime);
     return await serve({
       args,
       env: process.env,
@@ -45,6 +45,8 @@ export const dev: ServingCommand = {
         };
       },
       async beforeStart(options) {
+        // A module with an error must stop the start before a reset deletes anything.
+        await topics?.load(variablesOf(configuredUrls(options.cluster)));
         if (resets) await resetData(options, call, runtime);
         await ignoreInGit(options);
       },
@@ -58,7 +60,16 @@ export const dev: ServingCommand = {
       async afterFailure(error, options) {
         if (await isCuredByReset(error, options, call)) log.fatal(RESET_ADVICE);
       },
-      foreground: (clusters) => devForeground(clusters, { command, modules, json, addsRetention, notice, clock, log }),
+      foreground: (clusters) =>
+        devForeground(clusters, {
+          command,
+          modules: topics?.owningFiles ?? [],
+          json,
+          addsRetention,
+          notice,
+          clock,
+          log,
+        }),
     });
   },
 };

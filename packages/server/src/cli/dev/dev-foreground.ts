@@ -9,6 +9,7 @@ import { addressesOf } from "../cluster-addresses.ts";
 import type { Foreground } from "../command.ts";
 import type { CommandLog } from "../command-log.ts";
 import { Application } from "./application.ts";
+import { variablesOf } from "./dev-variables.ts";
 import { Notices } from "./notices.ts";
 import { retentionText } from "./retention.ts";
 import { watchStopRequests } from "./stop-requests.ts";
@@ -18,7 +19,7 @@ export const RESET_ADVICE = "To delete all data and begin again, start pulsewire
 export interface DevForegroundOptions {
   /** The program and its arguments. Empty to run only the clusters. */
   readonly command: readonly string[];
-  /** The modules of `--topics`. */
+  /** The modules that `apply` has to name to set up the topics of `--topics`. */
   readonly modules: readonly string[];
   readonly json: boolean;
   /** Whether `dev` has added to the default retention, so that production lacks it. */
@@ -52,11 +53,7 @@ export function devForeground(clusters: readonly RunningCluster[], options: DevF
   else console.log([...clusters.flatMap(greeting), retentionText(first.options.settings)].join("\n"));
   if (clusters.some(isDamaged)) log.pitfall(`Some stored files are missing or damaged. ${RESET_ADVICE}`);
   if (notice !== undefined) log.pitfall(notice);
-  const variables = {
-    PULSEWIRE_URL: first.serviceUrl,
-    PULSEWIRE_ADMIN_URL: first.adminUrl,
-    PULSEWIRE_WEBSOCKET_URL: first.webSocketUrl,
-  };
+  const variables = variablesOf(first);
   const application = command.length === 0 ? undefined : new Application({ command, variables, clock, log });
   return {
     ended: (application?.ended ?? stopped.promise).finally(() => notices.flush()),

@@ -1,11 +1,11 @@
 import { COMPACTION_CURSOR, type TopicName } from "@pulsewire/protocol";
+import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import { hasMessagesToEvict } from "../../broker/features/quotas/topic-quotas.ts";
 import type { EffectivePolicies } from "../../broker/policies/effective-policies.ts";
 import type { BrokerSettings } from "../../broker/settings/broker-settings.ts";
 import { isExpired } from "../../broker/topic/housekeeping.ts";
 import { unloadedLimitMs } from "../../broker/topic/inactive-topics.ts";
 import { ledgerOptionsOf } from "../../broker/topic/ledger-options.ts";
-import { DEDUPLICATION_CURSOR } from "../../broker/topic/publishing/deduplication.ts";
 import { settingsOf } from "../../managed-ledger/ledger-settings.ts";
 import { ledgersToTrim } from "../../managed-ledger/retention.ts";
 import type { StoredLog } from "../../managed-ledger/stored-log.ts";

@@ -21,7 +21,9 @@ export function topicsSeed(admin: AdminContext, topics: readonly WantedTopic[]):
         },
       }),
       subscriptions: subscriptions.map((subscription) => subscription.name),
-      subscriptionOptions: Object.fromEntries(subscriptions.map(({ name, ...options }) => [name, options])),
+      subscriptionOptions: Object.fromEntries(
+        subscriptions.map(({ name, initialPosition, properties }) => [name, { initialPosition, properties }]),
+      ),
     }),
   );
   return { records, placeOf: (index) => (topics[index] as WantedTopic).origin };

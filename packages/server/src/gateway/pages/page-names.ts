@@ -1,7 +1,7 @@
 // The names that the broker gets in place of a page's. The functions throw a `Refusal` for a name that pages may not use.
-import { COMPACTION_CURSOR, ProtocolError, REPLICATOR_PREFIX, TopicName } from "@pulsewire/protocol";
+import { ProtocolError, REPLICATOR_PREFIX, TopicName } from "@pulsewire/protocol";
 import { PAGE_PRODUCER_PREFIX } from "@pulsewire/protocol/letters";
-import { DEDUPLICATION_CURSOR } from "../../broker/topic/publishing/deduplication.ts";
+import { isReservedSubscription } from "@pulsewire/protocol/reserved-names";
 import { IDENTITY_DIGITS, type PageIdentity } from "./page-identity.ts";
 import type { PageRules } from "./page-rules.ts";
 import { exceeded, forbidden } from "./refusal.ts";
@@ -25,7 +25,7 @@ export function nonDurableNameOf(name: string, { id }: PageIdentity): string {
 
 export function durableNameOf(name: string, { subscriptions }: PageRules): string {
   const what = `the durable subscription ${JSON.stringify(name)}`;
-  const isOfBroker = name === COMPACTION_CURSOR || name === DEDUPLICATION_CURSOR || name.startsWith(REPLICATOR_PREFIX);
+  const isOfBroker = isReservedSubscription(name);
   if (isOfBroker || SUFFIX.test(name))
     throw forbidden(`${what}, whose name is reserved even with --allow-subscriptions`);
   if (subscriptions.some((pattern) => matches(pattern, name))) return name;

@@ -1,14 +1,14 @@
 import type { SubscriptionDefinition, TopicDefinition } from "@pulsewire/client";
 import type { Exported } from "@pulsewire/workbench/definitions/exported";
 
-/** The definitions of a module in another process, with the names of their exports. Their functions do nothing. */
+/** The definitions of a module in another process, with the names of their exports. Their functions do nothing, except for backoffs. */
 export interface DefinitionCopies {
   readonly topics: readonly (readonly [name: string, TopicDefinition])[];
   readonly subscriptions: readonly (readonly [name: string, SubscriptionDefinition])[];
 }
 
-/** A place in the copies where the original has a function. */
-type Method = readonly [owner: object, name: string, enumerable: boolean];
+/** A place in the copies where the original has a function. That of a backoff has its first results. */
+type Method = readonly [owner: object, name: string, enumerable: boolean, results?: readonly number[]];
 
 type Portable = DefinitionCopies & { readonly methods: readonly Method[] };
 export type Copied = Portable | { readonly error: string };
@@ -21,6 +21,16 @@ export function copyDefinitions({ topics, subscriptions }: Exported): Copied {
   const methods: Method[] = [];
   const copies = new Map<unknown, object>();
   let current = "";
+
+  function delaysOf(backoff: (redeliveries: number) => number): number[] {
+    return Array.from({ length: 1000 }, (_, redeliveries) => {
+      try {
+        return Number(backoff(redeliveries));
+      } catch {
+        return Number.NaN;
+      }
+    });
+  }
 
   /** @param depth Options are at most four objects deep. An interceptor can refer to the whole application. */
   function copyOf(value: unknown, depth: number): unknown {
@@ -36,8 +46,8 @@ export function copyDefinitions({ topics, subscriptions }: Exported): Copied {
     const copy = Array.isArray(value) ? [] : {};
     copies.set(value, copy);
     for (const [name, member] of Object.entries(value)) {
-      if (typeof member === "function") methods.push([copy, name, true]);
-      else Reflect.set(copy, name, copyOf(member, depth + 1));
+      if (typeof member !== "function") Reflect.set(copy, name, copyOf(member, depth + 1));
+      else methods.push([copy, name, true, name === "negativeAckRedeliveryBackoff" ? delaysOf(member) : []]);
     }
     if (Array.isArray(value)) return copy;
     // Schemas and listeners can be instances of classes.
@@ -68,8 +78,9 @@ export function copyDefinitions({ topics, subscriptions }: Exported): Copied {
 
 /** Restores what cannot be sent: the functions, and the mark of a subscription. */
 export function withMethods({ topics, subscriptions, methods }: Portable): DefinitionCopies {
-  for (const [owner, name, enumerable] of methods) {
-    Object.defineProperty(owner, name, { value: () => undefined, enumerable, configurable: true });
+  for (const [owner, name, enumerable, results = []] of methods) {
+    const value = (index: number): number | undefined => results[index] ?? results.at(-1);
+    Object.defineProperty(owner, name, { value, enumerable, configurable: true });
   }
   for (const [, copy] of subscriptions) Object.defineProperty(copy, "kind", { value: "SubscriptionDefinition" });
   return { topics, subscriptions };

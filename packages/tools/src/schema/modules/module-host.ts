@@ -2,6 +2,7 @@ import type { SchemaInfo, TopicDefinition } from "@pulsewire/client";
 import type { negotiatorOf } from "@pulsewire/client/codecs";
 import type { Shape } from "@pulsewire/schemas";
 import type { definitionsIn } from "@pulsewire/workbench/definitions/exported";
+import type { watchCreators } from "./creators.ts";
 import type { Copied, copyDefinitions } from "./definition-copies.ts";
 
 /** A topic definition that a module exports. */
@@ -9,6 +10,8 @@ export interface ExportedTopic {
   readonly name: string;
   /** The way to it from the exports, such as `topics.orders`. */
   readonly exportName: string;
+  /** The path or URL of the module whose top-level code has created it. Undefined for a copy of a definition. */
+  readonly creator: string | undefined;
 }
 
 /** A schema that a client offers to the broker. Neither member is set if it offers none. */
@@ -30,7 +33,7 @@ export interface Offers {
   readonly shape: Shape | undefined;
 }
 
-/** Asks for the `Offers` of the definition at an index. */
+/** Asks for the `Offers` of the definition at an index. The subscriptions follow the topics. */
 export interface Question {
   readonly index: number;
   readonly latest: SchemaInfo | undefined;
@@ -47,12 +50,13 @@ export async function hostModule(
   load: () => Promise<unknown>,
   find: typeof definitionsIn,
   copy: typeof copyDefinitions,
+  watch: typeof watchCreators,
 ): Promise<void> {
   const send = (answer: Loaded | Offers | Copied): void => void process.send?.({ pulsewire: answer });
   const isData = (value: unknown): value is object =>
     typeof value === "object" && value !== null && !ArrayBuffer.isView(value);
 
-  function offersOf({ schema }: TopicDefinition, { latest, earlier }: Question): Offers {
+  function offersOf({ schema }: Pick<TopicDefinition, "schema">, { latest, earlier }: Question): Offers {
     const abilitiesOf = (
       own: object | undefined,
     ): Partial<Record<"negotiator" | "offers", ReturnType<typeof negotiatorOf>>> =>
@@ -97,16 +101,19 @@ export async function hostModule(
   // Let Node end the process if the module awaits something that cannot happen.
   process.channel?.unref();
   try {
+    const creators = watch();
     const exported = find(await load());
     const found = exported.topics;
-    const definitions = [...found.keys()];
+    const definitions = [...found.keys(), ...exported.subscriptions.keys()];
     // What the module has started, such as a connection to a database, may fail without affecting its definitions.
     process.on("uncaughtException", (error) => console.error(error));
     process.on("message", (question: Question | "copy") =>
       send(question === "copy" ? copy(exported) : offersOf(definitions[question.index] as TopicDefinition, question)),
     );
     process.channel?.ref();
-    send({ topics: [...found].map(([{ name }, exportName]) => ({ name, exportName })) });
+    send({
+      topics: [...found].map(([own, exportName]) => ({ name: own.name, exportName, creator: creators.get(own) })),
+    });
   } catch (error) {
     const { code = "", stack } = Object(error) as NodeJS.ErrnoException;
     const place = /^ +at (?!.*(?:node_modules|node:|\[eval))(?:.*\()?(.+:\d+):\d+/m.exec(String(stack))?.[1];

@@ -1,12 +1,13 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Clock, Timer } from "@pulsewire/runtime";
 import { definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import { UsageError } from "@pulsewire/workbench/usage-error";
+import { watchCreators } from "./creators.ts";
 import { type Copied, copyDefinitions, type DefinitionCopies, withMethods } from "./definition-copies.ts";
 import { type ExportedTopic, hostModule, type Loaded, type Offers, type Question } from "./module-host.ts";
+import { type Loader, nodeTypeFlags, projectLoader } from "./typescript-loader.ts";
 
 const ANSWER_SECONDS = 15;
 const ERRORS_LENGTH_MAX = 8000;
@@ -23,19 +24,23 @@ export class TopicModule implements AsyncDisposable {
   readonly #path: string;
   readonly #clock: Clock;
   readonly #lacksLoader: boolean;
+  /** The `tsconfig.json` that tsx has been given. */
+  readonly #config: string | undefined;
   readonly #child: ChildProcess;
   /** Resolves with the reason why the process has ended. */
   readonly #ended: Promise<string>;
   #asked: Promise<unknown> = Promise.resolve();
 
-  constructor(path: string, clock: Clock) {
+  /** @param variables What the module gets in addition to the environment of this process. */
+  constructor(path: string, clock: Clock, variables: Readonly<Record<string, string>> = {}) {
     this.#path = path;
     this.#clock = clock;
     const file = resolve(path);
     const isTypeScript = /\.[cm]?tsx?$/i.test(path);
     const loader = isTypeScript ? projectLoader(file) : undefined;
     this.#lacksLoader = isTypeScript && (loader === undefined || loader.isCommonJs === true);
-    this.#child = startHost(file, loader ?? { flags: isTypeScript ? nodeTypeFlags() : [] });
+    this.#config = loader?.variables?.TSX_TSCONFIG_PATH;
+    this.#child = startHost(file, loader ?? { flags: isTypeScript ? nodeTypeFlags() : [] }, variables);
     this.#ended = endOf(this.#child);
   }
 
@@ -100,46 +105,25 @@ export class TopicModule implements AsyncDisposable {
   #failure(reason: string): UsageError {
     const mayNeedLoader = this.#lacksLoader && /SyntaxError|\[ERR_|Cannot find/.test(reason);
     const advice = mayNeedLoader ? `. It may need a loader. ${COMPILE}` : "";
-    return new UsageError(`${this.#path} ${reason.replace(/\s+/g, " ").trim()}${advice}`);
+    const mayNeedConfig = this.#config !== undefined && /Cannot find|decorators/.test(reason);
+    const config = mayNeedConfig ? `. It loads with ${this.#config}; TSX_TSCONFIG_PATH chooses another file` : "";
+    return new UsageError(`${this.#path} ${reason.replace(/\s+/g, " ").trim()}${advice}${config}`);
   }
 }
 
-interface Loader {
-  readonly flags: readonly string[];
-  /** Whether it only extends `require`. */
-  readonly isCommonJs?: boolean;
-}
-
-/** Returns the loader of TypeScript that is installed for a file. */
-function projectLoader(file: string): Loader | undefined {
-  const installed = (name: string): URL | undefined => {
-    try {
-      return pathToFileURL(createRequire(file).resolve(name));
-    } catch {
-      return undefined;
-    }
-  };
-  const tsx = installed("tsx");
-  if (tsx !== undefined) return { flags: ["--import", tsx.href] };
-  const tsNode = installed("ts-node/register/transpile-only");
-  return tsNode && { flags: ["--import", tsNode.href], isCommonJs: true };
-}
-
-function nodeTypeFlags(): string[] {
-  return ["--experimental-transform-types"].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag));
-}
-
-function startHost(file: string, { flags, isCommonJs }: Loader): ChildProcess {
+function startHost(file: string, loader: Loader, variables: Readonly<Record<string, string>>): ChildProcess {
+  const { flags, isCommonJs } = loader;
   const url = JSON.stringify(pathToFileURL(file).href);
   const requiring = `
     try { return (await import("node:module")).createRequire(${url})(${JSON.stringify(file)}); }
     catch (error) { if (error?.code !== "ERR_REQUIRE_ESM") throw error; }`;
   // tsx adds calls of `__name` to the function when the command runs from its sources.
   const program = `const __name = (named) => named;
-    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn}, ${copyDefinitions});`;
+    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn}, ${copyDefinitions}, ${watchCreators});`;
   // Modules read `process.argv[1]` to learn whether they are the main program.
   const args = [...process.execArgv, ...flags, "--no-warnings", "--input-type=module", "-e", program, process.execPath];
-  return spawn(process.execPath, args, { stdio: ["ignore", "ignore", "pipe", "ipc"], serialization: "advanced" });
+  const env = { ...loader.variables, ...process.env, ...variables };
+  return spawn(process.execPath, args, { env, stdio: ["ignore", "ignore", "pipe", "ipc"], serialization: "advanced" });
 }
 
 function endOf(child: ChildProcess): Promise<string> {

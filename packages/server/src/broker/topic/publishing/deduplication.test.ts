@@ -1,8 +1,9 @@
 import { encodeEntry, SOURCE_POSITION } from "@pulsewire/protocol";
+import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import { describe, expect, it, vi } from "vitest";
 import type { ManagedLedger } from "../../../managed-ledger/index.ts";
 import { StorageFixture } from "../../../managed-ledger/storage-fixture.ts";
-import { BORROWED_NAME, DEDUPLICATION_CURSOR, Deduplication } from "./deduplication.ts";
+import { BORROWED_NAME, Deduplication } from "./deduplication.ts";
 import { orderOf } from "./deduplication-ids.ts";
 import { replicatorProducerName } from "./remote-producer.ts";
 

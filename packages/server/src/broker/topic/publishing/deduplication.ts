@@ -1,11 +1,9 @@
 import type { Decoded, Int64, MessageMetadata } from "@pulsewire/protocol";
+import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import type { Entry, ManagedCursor, ManagedLedger } from "../../../managed-ledger/index.ts";
 import { readRemaining } from "../../../managed-ledger/read-remaining.ts";
 import { isLastChunk, larger, propertiesOf, sequenceIdsOf, sourceOrderOf } from "./deduplication-ids.ts";
 import { replicatorProducerName, sourceClusterOf } from "./remote-producer.ts";
-
-/** The cursor that stores the snapshots. */
-export const DEDUPLICATION_CURSOR = "pulsar.dedup";
 
 /**
  * The `uuid` of a message that carries the name of another producer, whose sequence ids it must not affect. Clients read

@@ -1,8 +1,8 @@
 import { encodeEntry, ServerError, SOURCE_POSITION } from "@pulsewire/protocol";
+import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import { describe, expect, it, vi } from "vitest";
 import { ManagedLedgerError } from "../../../managed-ledger/index.ts";
 import { StorageFixture } from "../../../managed-ledger/storage-fixture.ts";
-import { DEDUPLICATION_CURSOR } from "./deduplication.ts";
 import { AttachedProducer } from "./producer.ts";
 import { Publisher } from "./publisher.ts";
 

@@ -1,4 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
+import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
 import type { ManagedLedger, ManagedLedgerError, Position } from "../../../managed-ledger/index.ts";
 import type { AppendListener } from "../../../managed-ledger/managed-ledger.ts";
@@ -7,7 +8,7 @@ import type { PublishBuffer } from "../../limits/publish-buffer.ts";
 import type { BrokerSettings } from "../../settings/broker-settings.ts";
 import { profileOf } from "../../settings/profiles.ts";
 import { type TransactionId, transactionIdOf } from "../../subscription/transaction-id.ts";
-import { DEDUPLICATION_CURSOR, Deduplication } from "./deduplication.ts";
+import { Deduplication } from "./deduplication.ts";
 import { deduplicationIdOf } from "./deduplication-ids.ts";
 import { EntryHistograms } from "./entry-histograms.ts";
 import type { Publication } from "./producer.ts";

@@ -1,4 +1,5 @@
 import { COMPACTION_CURSOR, ServerError } from "@pulsewire/protocol";
+import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import {
   EARLIEST_POSITION,
   type ManagedCursor,
@@ -9,7 +10,6 @@ import type { InitialPosition } from "../../../managed-ledger/managed-ledger.ts"
 import type { BrokerUrls } from "../../addresses/broker-urls.ts";
 import { BrokerError } from "../../broker-error.ts";
 import type { BrokerConsumer, Subscription } from "../../subscription/contracts.ts";
-import { DEDUPLICATION_CURSOR } from "../publishing/deduplication.ts";
 import type { FeatureKind } from "../topic-feature.ts";
 import { DeliveredBefore } from "./delivered-before.ts";
 import { type SubscriptionsOptions, TopicSubscriptionContext } from "./topic-subscription-context.ts";

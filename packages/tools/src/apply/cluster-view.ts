@@ -1,0 +1,113 @@
+import type { PulsarAdmin } from "@pulsewire/client/admin";
+import { adminPath, topicParts } from "@pulsewire/protocol/rest-paths";
+import { exists, ifAllowed, ifExists, isDenied } from "@pulsewire/workbench/admin/requests";
+import { type LoggedPart, readLogs, readTopic, type TopicContents } from "@pulsewire/workbench/topics/contents";
+import { isSet, namespaceOwner, read, topicOwner } from "../move/policy-values.ts";
+import { MissingError, missingNamespace, type SearchedCluster } from "../target/find-topic.ts";
+import { once } from "./once.ts";
+import type { InEffect, Policy } from "./steps.ts";
+
+/** The policies that matter before a topic exists. */
+type Inheritable = "messageTTL" | "subscriptionExpirationTime" | "subscriptionTypesEnabled";
+
+/** The setting of the brokers that a namespace inherits, and how to read it. */
+const SETTINGS: Readonly<Record<Inheritable, readonly [name: string, parse: (text: string) => unknown]>> = {
+  messageTTL: ["ttlDurationDefaultInSeconds", Number],
+  subscriptionExpirationTime: ["subscriptionExpirationTimeMinutes", Number],
+  subscriptionTypesEnabled: ["subscriptionTypesEnabled", (text) => text.match(/\w+/g)],
+};
+
+/** Reads a cluster for one plan, and asks each question once. */
+export class ClusterView {
+  readonly #cluster: SearchedCluster;
+  readonly #answers = new Map<string, Promise<unknown>>();
+
+  constructor(cluster: SearchedCluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Resolves with `undefined` if the topic is missing. */
+  contents(topic: string): Promise<TopicContents | undefined> {
+    return this.#once(["contents", topic], () => readTopic(this.#cluster.admin, topic));
+  }
+
+  /** Resolves with the partitions of a topic and their ledgers. */
+  logs(topic: string): Promise<LoggedPart[]> {
+    return this.#once(["logs", topic], async () =>
+      readLogs(this.#cluster.admin, (await this.contents(topic))?.parts ?? []),
+    );
+  }
+
+  /** Resolves with the outermost part of a topic's namespace that is missing, if any. */
+  async missingAround(topic: string): Promise<MissingError["missing"] | undefined> {
+    // A role with a grant on an existing topic may not look at its namespace.
+    if (await this.contents(topic)) return undefined;
+    const namespace = namespaceOf(topic);
+    return this.#once(["namespace", namespace], () => missingPartOf(this.#cluster, namespace));
+  }
+
+  /** Resolves with the value that a topic has itself in this cluster. Rejects if the brokers have no such policies. */
+  local(topic: string, policy: Policy | Inheritable): Promise<unknown> {
+    return this.#once(["local", topic, policy], () => ownPolicy(this.#cluster.admin, topic, policy));
+  }
+
+  /** Resolves with the value that a topic obeys, or will obey once it exists. It is `null` if the cluster does not tell. */
+  async inEffect(topic: string, policy: Policy | Inheritable): Promise<InEffect> {
+    const { admin } = this.#cluster;
+    const isThere = (await this.contents(topic)) !== undefined;
+    const ask = (query: Record<string, boolean>): Promise<unknown> => read(admin, topicOwner(topic), policy, query);
+    try {
+      // Pulsar's applied value leaves out a global one.
+      const own = isThere ? await Promise.all([ask({}), ask({ isGlobal: true })]) : [];
+      const level = own.findIndex((value) => isSet(policy, value));
+      if (level >= 0) return { value: own[level], isInherited: false, ...(level === 1 && { isGlobal: true }) };
+      const shared = policy in SETTINGS ? await this.inherited(topic, policy as Inheritable) : undefined;
+      const applied = shared ?? (isThere ? await ask({ applied: true }) : undefined);
+      return { value: isSet(policy, applied) ? applied : null, isInherited: true };
+    } catch (error) {
+      // The topic can belong to another tenant.
+      if (!isDenied(error)) throw error;
+      return { value: null, isInherited: true };
+    }
+  }
+
+  /** Resolves with the value of a topic's namespace, or else of the brokers. Only a super user can read the latter. */
+  inherited(topic: string, policy: Inheritable): Promise<unknown> {
+    const { admin } = this.#cluster;
+    const namespace = namespaceOf(topic);
+    const find = async (): Promise<unknown> => {
+      const value = await read(admin, namespaceOwner(namespace), policy);
+      if (isSet(policy, value)) return value;
+      const [setting, parse] = SETTINGS[policy];
+      const text = (await this.#once(["settings"], () => ifExists(admin.brokers.runtimeConfiguration())))?.[setting];
+      return text === undefined ? undefined : parse(String(text));
+    };
+    return this.#once(["inherited", namespace, policy], () => ifAllowed(find()));
+  }
+
+  #once<T>(question: readonly string[], ask: () => Promise<T>): Promise<T> {
+    return once(this.#answers, JSON.stringify(question), ask) as Promise<T>;
+  }
+}
+
+export function namespaceOf(topic: string): string {
+  return topicParts(topic).slice(1, 3).join("/");
+}
+
+/** Resolves with the value that a topic has itself. Older brokers answer 404 while a partition is missing. */
+export async function ownPolicy(admin: PulsarAdmin, topic: string, policy: string): Promise<unknown> {
+  return (await ifExists(admin.request("GET", `${adminPath(topic)}/${policy}`))) ?? undefined;
+}
+
+async function missingPartOf(
+  cluster: SearchedCluster,
+  namespace: string,
+): Promise<MissingError["missing"] | undefined> {
+  const { admin } = cluster;
+  if (await exists(admin.topics.listPartitioned(namespace))) return undefined;
+  const error = await missingNamespace(cluster, namespace);
+  if (!(error instanceof MissingError)) throw error;
+  // Without the right to this list, a missing tenant looks like a missing namespace.
+  if (error.missing === "namespace") await admin.namespaces.list(namespace.slice(0, namespace.indexOf("/")));
+  return error.missing;
+}

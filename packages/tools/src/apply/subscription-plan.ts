@@ -1,0 +1,53 @@
+/** Plans the subscriptions of a topic. */
+import type { WantedSubscription, WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
+import { deletionLoss } from "@pulsewire/workbench/topics/loss";
+import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
+import { partitionNames } from "@pulsewire/workbench/topics/topic-name";
+import { hasMark, markOf } from "./marks.ts";
+import type { Planning } from "./planning.ts";
+import type { Risky, TopicStep } from "./steps.ts";
+
+/** Resolves with the steps that create the missing subscriptions, and then those that mark the others. */
+export async function subscriptionSteps(planning: Planning, wanted: WantedTopic): Promise<TopicStep[]> {
+  const { name: topic } = wanted;
+  const state = await planning.view.contents(topic);
+  const creations: TopicStep[] = [];
+  const markings: TopicStep[] = [];
+  for (const subscription of wanted.subscriptions) {
+    const mark = markOf(planning, wanted, subscription.name);
+    // The whole topic lists a subscription that only one partition has.
+    const having = new Map(
+      state?.parts.flatMap(({ name, stats }) => {
+        const own = subscriptionsIn(stats).get(subscription.name);
+        return own === undefined ? [] : [[name, own]];
+      }),
+    );
+    const lacking = partitionNames(wanted, state?.partitions ?? 0).filter((part) => !having.has(part));
+    if (lacking.length > 0) {
+      const some = having.size > 0 && { partitions: lacking };
+      const risk = await riskOf(planning, topic, subscription, lacking);
+      creations.push({ topic, action: "create-subscription", subscription, ...(mark && { mark }), ...some, ...risk });
+    }
+    const partitions = [...having].flatMap(([name, own]) => (mark === undefined || hasMark(own, mark) ? [] : name));
+    if (mark !== undefined && partitions.length > 0) {
+      markings.push({ topic, action: "mark-subscription", subscription, mark, partitions });
+    }
+  }
+  return [...creations, ...markings];
+}
+
+/** A subscription that starts with stored messages repeats their work, and its backlog can exceed a quota. */
+async function riskOf(
+  { view }: Planning,
+  topic: string,
+  { initialPosition }: WantedSubscription,
+  partitions: readonly string[],
+): Promise<Risky | undefined> {
+  if (initialPosition === "Latest") return undefined;
+  const parts = (await view.logs(topic)).filter(({ name }) => partitions.includes(name));
+  const { entries = 0, bytes, compactedEntries, compactedBytes } = deletionLoss(parts);
+  if (entries + compactedEntries === 0) return undefined;
+  // Only its consumer decides whether it reads the compacted entries.
+  const count = compactedEntries === 0 && { entries };
+  return { storedBytes: Math.max(1, bytes + compactedBytes), risk: { kind: "stored-messages", ...count } };
+}
