@@ -40,7 +40,7 @@ module.exports = {
     "apply",
     "schema",
     "admin completion dead-letters messages move replay topics",
-    "target",
+    "policies target",
     "files terminal",
     ".",
   ],

@@ -7,7 +7,7 @@ import { readLogs, readTopic, sumOf } from "@pulsewire/workbench/topics/contents
 import { cursorOf, entriesIn, entriesOf, ledgerSizes, openRuns } from "@pulsewire/workbench/topics/positions";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { contains } from "../move/policy-values.ts";
+import { contains } from "../policies/policy-values.ts";
 import { printedCommand } from "../target/printed-command.ts";
 import { shortReason } from "../target/remedies.ts";
 import { shownTopic } from "../terminal/shown-topic.ts";

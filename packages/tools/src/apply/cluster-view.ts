@@ -2,7 +2,7 @@ import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { adminPath, topicParts } from "@pulsewire/protocol/rest-paths";
 import { exists, ifAllowed, ifExists, isDenied } from "@pulsewire/workbench/admin/requests";
 import { type LoggedPart, readLogs, readTopic, type TopicContents } from "@pulsewire/workbench/topics/contents";
-import { isSet, namespaceOwner, read, topicOwner } from "../move/policy-values.ts";
+import { isSet, namespaceOwner, read, topicOwner } from "../policies/policy-values.ts";
 import { MissingError, missingNamespace, type SearchedCluster } from "../target/find-topic.ts";
 import { once } from "./once.ts";
 import type { InEffect, Policy } from "./steps.ts";

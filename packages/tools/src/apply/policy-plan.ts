@@ -6,7 +6,7 @@ import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics
 import { storedBytesOf } from "@pulsewire/workbench/topics/contents";
 import { policyLoss } from "@pulsewire/workbench/topics/loss";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
-import { contains, lacksPolicies } from "../move/policy-values.ts";
+import { contains, lacksPolicies } from "../policies/policy-values.ts";
 import type { Planning } from "./planning.ts";
 import { riskOfPolicy } from "./policy-risks.ts";
 import { type InEffect, joined, type Plan, type Policy, type Remark, type Risky } from "./steps.ts";

@@ -2,9 +2,6 @@ import { type InactiveTopicPolicies, policyNames, type RetentionPolicies } from 
 import { TopicName } from "@pulsewire/protocol";
 import { counted } from "@pulsewire/runtime/units";
 import { each, ifExists } from "@pulsewire/workbench/admin/requests";
-import type { Changes } from "./changes.ts";
-import { CopiedItems } from "./copied-items.ts";
-import type { MovedNamespace } from "./inventory.ts";
 import {
   appliedValue,
   hasOffload,
@@ -14,7 +11,10 @@ import {
   ownValue,
   topicOwner,
   UNSET,
-} from "./policy-values.ts";
+} from "../policies/policy-values.ts";
+import type { Changes } from "./changes.ts";
+import { CopiedItems } from "./copied-items.ts";
+import type { MovedNamespace } from "./inventory.ts";
 import { otherSchemas, schemasOf, suspendedValue } from "./schemas.ts";
 import type { Sides } from "./sides.ts";
 

@@ -1,10 +1,10 @@
 import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { each, ifExists } from "@pulsewire/workbench/admin/requests";
 import { partitionName, partitionNames } from "@pulsewire/workbench/topics/topic-name";
+import { appliedValue, topicOwner } from "../policies/policy-values.ts";
 import { printedCommand } from "../target/printed-command.ts";
 import { isCompacted } from "./compaction.ts";
 import { type MovedNamespace, type MovedTopic, readStates } from "./inventory.ts";
-import { appliedValue, topicOwner } from "./policy-values.ts";
 import { findSharedPolicies } from "./shared-namespace.ts";
 import type { Sides } from "./sides.ts";
 

@@ -9,9 +9,6 @@ import {
 import { TopicName } from "@pulsewire/protocol";
 import { adminPath, encodeSubscription } from "@pulsewire/protocol/rest-paths";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
-import type { Changes } from "./changes.ts";
-import type { CopiedItems } from "./copied-items.ts";
-import type { MovedNamespace } from "./inventory.ts";
 import {
   appliedValue,
   contains,
@@ -23,7 +20,10 @@ import {
   read,
   topicOwner,
   UNSET,
-} from "./policy-values.ts";
+} from "../policies/policy-values.ts";
+import type { Changes } from "./changes.ts";
+import type { CopiedItems } from "./copied-items.ts";
+import type { MovedNamespace } from "./inventory.ts";
 import { suspendedValue } from "./schemas.ts";
 import type { Sides } from "./sides.ts";
 

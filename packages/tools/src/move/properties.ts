@@ -1,9 +1,9 @@
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
+import type { Owner } from "../policies/policy-values.ts";
 import type { Changes } from "./changes.ts";
 import type { CopiedItems } from "./copied-items.ts";
 import { MOVE_NAME } from "./move-state.ts";
-import type { Owner } from "./policy-values.ts";
 import type { Sides } from "./sides.ts";
 
 /** Copies the properties of a namespace or topic, except for the state of the move. */

@@ -1,9 +1,9 @@
 import { AdminError, type PulsarAdmin, type StoredSchema } from "@pulsewire/client/admin";
 import { pause } from "@pulsewire/runtime";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
+import { type Owner, read } from "../policies/policy-values.ts";
 import { CHECK_PAUSES_MS, type Changes } from "./changes.ts";
 import { MOVE_NAME } from "./move-state.ts";
-import { type Owner, read } from "./policy-values.ts";
 import type { Sides } from "./sides.ts";
 
 const STRATEGY = "schemaCompatibilityStrategy";

@@ -3,11 +3,11 @@ import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { isSystemTopic, withoutPartition } from "@pulsewire/protocol";
 import { counted } from "@pulsewire/runtime/units";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
+import { namespaceOwner, ownValue } from "../policies/policy-values.ts";
 import { Changes } from "./changes.ts";
 import type { MovedNamespace } from "./inventory.ts";
 import type { MoveState } from "./move-state.ts";
 import { copyNamespacePolicies, copyResourceGroup } from "./policies.ts";
-import { namespaceOwner, ownValue } from "./policy-values.ts";
 import type { Sides } from "./sides.ts";
 
 /** Resolves with the users' topics of a namespace in the target that do not come from the source. */

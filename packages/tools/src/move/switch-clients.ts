@@ -1,12 +1,12 @@
 import { pause } from "@pulsewire/runtime";
 import { each, ifExists } from "@pulsewire/workbench/admin/requests";
+import { namespaceOwner, topicOwner } from "../policies/policy-values.ts";
 import type { Changes } from "./changes.ts";
 import { copyTopics } from "./copy.ts";
 import { guardTopics, releaseGuards, removeGuards, withoutGuard } from "./guard.ts";
 import { type MovedNamespace, type MovedTopic, readTopics, storedTopics } from "./inventory.ts";
 import { writeState } from "./move-state.ts";
 import { copyNamespacePolicies, copyResourceGroup, copyTopicPolicies } from "./policies.ts";
-import { namespaceOwner, topicOwner } from "./policy-values.ts";
 import { restoreStart, stopReplication } from "./replicate.ts";
 import { restoreStrategy } from "./schemas.ts";
 import type { Sides } from "./sides.ts";

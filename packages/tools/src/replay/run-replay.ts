@@ -1,6 +1,5 @@
 import { MessageId } from "@pulsewire/client";
 import { AdminError, type BacklogQuotas, type PulsarAdmin } from "@pulsewire/client/admin";
-import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { nearestName, type ServerRuntime } from "@pulsewire/runtime";
 import { counted, formatDuration } from "@pulsewire/runtime/units";
 import { each } from "@pulsewire/workbench/admin/requests";
@@ -9,6 +8,7 @@ import { isScalable, readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbe
 import { entriesOf } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
+import { appliedValue, topicOwner } from "../policies/policy-values.ts";
 import { printable } from "../printable.ts";
 import { findTopic, topicNamed } from "../target/find-topic.ts";
 import { type OpenCluster, withCluster } from "../target/open-cluster.ts";
@@ -173,9 +173,9 @@ async function quotaText(admin: PulsarAdmin, topic: string): Promise<string | un
 
 /** Resolves with `undefined` if the cluster does not tell, because a replay needs only the right to consume. */
 function appliedPolicy<T>(admin: PulsarAdmin, topic: string, policy: string): Promise<T | undefined> {
-  return admin
-    .request<T>("GET", `${adminPath(wholeName(topic))}/${policy}`, { query: { applied: true } })
-    .catch((error: unknown) => (error instanceof AdminError ? undefined : Promise.reject(error)));
+  return (appliedValue(admin, topicOwner(wholeName(topic)), policy) as Promise<T>).catch((error: unknown) =>
+    error instanceof AdminError ? undefined : Promise.reject(error),
+  );
 }
 
 /** Seeks to positions, because a new search by time could end behind a waiting message. */

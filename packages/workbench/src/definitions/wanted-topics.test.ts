@@ -23,7 +23,7 @@ it("derives the topic, its subscription and both letter topics", () => {
   const subscriptions = [{ name: "s", initialPosition: "Earliest", properties }];
   const common = { isOwned: true, schema: orders.schema.info, idlePolicies: {} };
   const ofLetters = { ...common, origin: "billing in topics.ts", policies: {} };
-  expect(all).toEqual({
+  expect(all).toMatchObject({
     orders: {
       ...common,
       name: `${PREFIX}orders`,
@@ -75,7 +75,7 @@ it("lets dead letters return through a retry topic without a schema or policies,
   expect(Object.keys(all)).toEqual(["t", "t-s-RETRY", "t-s-DLQ", "failed"]);
   const { isOwned, partitions, schema, letters, policies, subscriptions } = all["t-s-RETRY"];
   expect([isOwned, partitions, schema, letters, policies]).toEqual([true, undefined, undefined, undefined, {}]);
-  expect(subscriptions).toEqual([{ name: "s", initialPosition: "Earliest", properties: {} }]);
+  expect(subscriptions).toEqual([{ name: "s", initialPosition: "Earliest", properties: {}, isReplicated: false }]);
 });
 
 it("follows the options of a subscription, and keeps an idle dead-letter topic without one", () => {

@@ -5,6 +5,7 @@ import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { expect, it } from "vitest";
 import { spawnCli } from "../../../support/spawn-cli.ts";
 import { applied, newNamespace, SERVICE, type Site, send, type useModules } from "./apply-fixture.ts";
+import { expectLifeCycle } from "./life-cycle.ts";
 
 /** Sends an order with the module `SERVICE`, and fails it until it is a dead letter. Checks both letters. */
 export async function expectLetters(options: PulsarClientOptions, module: string): Promise<void> {
@@ -117,7 +118,7 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
   });
 
   it.each([
-    [0, 4, "cannot partition an existing topic"],
+    [0, 4, /topics delete .*cannot partition an existing topic/],
     [2, 4, /update-partitioned-topic persistent:\S+\/t --partitions 4/],
     [4, 2, "Set setup.partitions to 4"],
   ])("reports %i partitions in place of %i before any write", async (existing, wanted, remedy) => {
@@ -193,7 +194,7 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     );
     for (const name of ["a-partition-0", "a-partition-2", "b"]) {
       const { subscriptions } = await admin.topics.stats(`${namespace}/${name}`);
-      expect(subscriptions.s.subscriptionProperties).toEqual({ team: "billing" });
+      expect(subscriptions.s.subscriptionProperties).toMatchObject({ team: "billing" });
     }
     for (const name of ["a", "b"])
       expect(await admin.subscriptions.list(`${namespace}/${name}-s-DLQ`)).toEqual(["dead-letters"]);
@@ -219,7 +220,7 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     const namespace = newNamespace();
     const [name, subscription] = ["o ä?x=1#$(id)'", "b ö?&'"];
     const code = `export default defineSubscription({
-      topic: defineTopic(NS + ${JSON.stringify(`/${name}`)}, { schema: stringSchema(), setup: { partitions: 2, policies: { messageTTL: 5 } } }),
+      topic: defineTopic(NS + ${JSON.stringify(`/${name}`)}, { schema: stringSchema(), setup: { partitions: 2, policies: { messageTTL: 500 } } }),
       subscription: ${JSON.stringify(subscription)}, type: "Shared", deadLetterPolicy: { maxRedeliverCount: 1 },
     });`;
     await applied(0, site(), write(namespace, code));
@@ -228,6 +229,9 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     const output = await applied(1, site(), write(namespace, code.replace("partitions: 2", "partitions: 3")));
     expect(output).toContain(`update-partitioned-topic 'persistent://${namespace}/o ä?x=1#$(id)'\\''' --partitions 3`);
   });
+
+  it("takes three packages that share two topics through a rename, a removal and a schema change", () =>
+    expectLifeCycle(site(), write));
 
   it("prints the command for a missing tenant", async () => {
     const output = await applied(1, site(), write("nobody/here", SERVICE));

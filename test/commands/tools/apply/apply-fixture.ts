@@ -2,8 +2,9 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
+import { pathToFileURL } from "node:url";
 import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
@@ -22,8 +23,11 @@ export function siteOf({ serviceUrl, adminUrl }: { serviceUrl: string; adminUrl:
   return { admin, flags: ["--admin-url", adminUrl], clientOptions: { serviceUrl } };
 }
 
-/** Returns a function that writes a module, in which `NS` is a namespace. Modules have their own copy of the client. */
-export function useModules(): (namespace: string, code: string) => string {
+/**
+ * Returns a function that writes a module, in which `NS` is a namespace. Modules have their own copy of the client.
+ * With a `file` such as `mail/topics.mjs`, the module lies in the package `mail` of that namespace.
+ */
+export function useModules(): (namespace: string, code: string, file?: string) => string {
   // Vitest leaves the files in node_modules to Node.
   const parent = join(root, "node_modules/.cache");
   mkdirSync(parent, { recursive: true });
@@ -33,10 +37,14 @@ export function useModules(): (namespace: string, code: string) => string {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
   let count = 0;
-  return (namespace, code) => {
-    const path = join(folder, `topics-${count++}.mjs`);
+  return (namespace, code, file) => {
+    const path = file === undefined ? join(folder, `topics-${count++}.mjs`) : join(folder, namespace, file);
+    const name = file?.split("/")[0];
+    mkdirSync(dirname(path), { recursive: true });
+    if (name !== undefined) writeFileSync(join(folder, namespace, name, "package.json"), JSON.stringify({ name }));
     const names = "defineSubscription, defineTopic, int32Schema, jsonSchema, stringSchema, z";
-    writeFileSync(path, `import { ${names} } from "./kit.mjs";\nconst NS = "${namespace}";\n${code}`);
+    const kit = pathToFileURL(join(folder, "kit.mjs"));
+    writeFileSync(path, `import { ${names} } from "${kit}";\nconst NS = "${namespace}";\n${code}`);
     return path;
   };
 }

@@ -140,6 +140,32 @@ describe("dev --topics", () => {
     expect(await admin.topics.partitions(`${NS}/orders`)).toBe(2);
   });
 
+  it("gives the module its URLs, uses the setup of another package, and names that file for apply", async () => {
+    const folder = project();
+    const theirs = (ttl) =>
+      moduleWith(
+        NS,
+        `export const a = defineTopic("a", { setup: { partitions: 3, policies: { messageTTL: ${ttl} } } });`,
+        "lib/topics.mjs",
+      );
+    const own = moduleWith(
+      NS,
+      `export { a } from "../lib/topics.mjs";
+      export const b = defineTopic("port-" + new URL(process.env.PULSEWIRE_ADMIN_URL).port);`,
+      "app/topics.mjs",
+    );
+    theirs(60);
+    const first = await start(folder, "--topics", own);
+    expect(await first.admin.topics.partitions("a")).toBe(3);
+    expect(await first.admin.topics.list("public/default")).toContain(
+      `persistent://public/default/port-${new URL(first.adminUrl).port}`,
+    );
+    await first.dev.stop();
+    theirs(90);
+    const { dev } = await start(folder, "--topics", own);
+    expect(await dev.printed(/pulsewire (apply .*)\n/)).toMatch(/app\/topics.mjs \S*lib\/topics.mjs --admin-url/);
+  });
+
   it("asks for the flag before each module", async () => {
     const { output } = await startDev(project(), "--topics", "a.ts", "b.ts", "--", "node").ended;
     expect(output).toBe("Repeat --topics for each module: --topics b.ts\n");

@@ -1,0 +1,146 @@
+// Which definitions count, how modules load, and what `apply` does if a cluster refuses a step.
+
+import { randomUUID } from "node:crypto";
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { root } from "../../../support/bundle.ts";
+import { applied, newNamespace, send, siteOf, startRelay, useModules } from "./apply-fixture.ts";
+
+const t = await startTestCluster();
+afterAll(() => t.close());
+const site = siteOf(t);
+const write = useModules();
+const topic = (name) => `defineTopic(NS + "/${name}", { setup: { partitions: 2 } })`;
+const planned = async (...args) => JSON.parse(await applied(args.shift(), site, ...args, "--dry-run", "--json"));
+const local = (items) => items.flatMap(({ topic }) => topic?.replace(/.*\//, "") ?? []);
+const beside = (module, name, text) => {
+  mkdirSync(dirname(join(dirname(module), name)), { recursive: true });
+  writeFileSync(join(dirname(module), name), text);
+  return join(dirname(module), name);
+};
+
+it("uses a setup if the top-level code of the named package has created it", async () => {
+  const namespace = newNamespace();
+  const theirs = write(
+    namespace,
+    `export const foreign = ${topic("foreign")};
+    export const helper = (name) => [name].map((own) => defineTopic(NS + "/" + own, { setup: {} }))[0];
+    export const lateHelper = async (name) => (await 0, helper(name));
+    Object.assign(globalThis, { defineTopic, NS });
+    await 0;
+    export const lateForeign = ${topic("late-foreign")};`,
+    "lib/topics.mjs",
+  );
+  beside(theirs, "required.cjs", `exports.required = ${topic("required")};`);
+  write(namespace, `export const inner = ${topic("inner")};`, "app/src/deep/inner.mjs");
+  const index = write(
+    namespace,
+    `import { helper, lateHelper } from "../lib/topics.mjs";
+    export { foreign, lateForeign } from "../lib/topics.mjs";
+    export * from "./src/deep/inner.mjs";
+    export { default as requiring } from "./requiring.cjs";
+    export const helped = helper("helped");
+    export const late = await lateHelper("late");`,
+    "app/index.mjs",
+  );
+  beside(index, "requiring.cjs", `module.exports = [require("../lib/required.cjs").required, ${topic("own-cjs")}];`);
+  const link = join(dirname(theirs), "link.mjs");
+  symlinkSync(index, link);
+  for (const named of [index, link]) {
+    const { steps, conflicts } = await planned(1, named);
+    expect(local(steps.filter(({ action }) => action === "create-topic")).sort()).toEqual([
+      "helped",
+      "inner",
+      "late",
+      "own-cjs",
+    ]);
+    expect(local(conflicts).sort()).toEqual(["foreign", "late-foreign", "required"]);
+  }
+  expect((await planned(0, index, theirs)).conflicts).toEqual([]);
+});
+
+it("marks with the owner, the package or nothing, and takes a mark without a difference", async () => {
+  const namespace = newNamespace();
+  const code = `export default defineSubscription({ topic: ${topic("t")}, subscription: "s" });`;
+  const module = write(namespace, code, "app/src/topics.mjs");
+  const mark = async () =>
+    (await t.admin.topics.stats(`${namespace}/t-partition-1`)).subscriptions.s.subscriptionProperties;
+  beside(module, "../package.json", "\ufeff{}");
+  await applied(0, site, module);
+  expect(await mark()).toEqual({});
+  await send(site, `${namespace}/t`, "a");
+  write(namespace, code, "app/src/topics.mjs");
+  await applied(0, site, module, "--check");
+  await applied(0, site, module);
+  expect(await mark()).toEqual({ "pulsewire.owner": "app:src/topics.mjs" });
+  await applied(0, site, module, "--owner", "staging");
+  expect(await mark()).toEqual({ "pulsewire.owner": "staging" });
+  write(namespace, `export default ${topic("t")};`, "app/src/topics.mjs");
+  await applied(0, site, module, "--check", "--owner", "production");
+  await applied(1, site, module, "--check", "--owner", "staging");
+  expect(await applied(1, site, module, "--owner", " ")).toContain("must not be empty");
+});
+
+it("applies everything else if the cluster refuses marks, and says so once", async () => {
+  const namespace = newNamespace();
+  await t.admin.namespaces.create(namespace);
+  for (const name of ["a", "b"]) await t.admin.subscriptions.create(`${namespace}/${name}`, "old");
+  const code = `export default ["old", "new"].map((subscription) => defineSubscription({ topics: [NS + "/a", NS + "/b"], subscription }));`;
+  const module = write(namespace, code);
+  const relay = await startRelay(t.adminUrl, (request) => (request.endsWith("/properties") ? 405 : undefined));
+  const output = await applied(0, relay, module);
+  expect([output.match(/cannot find leftovers/g).length, output.match(/Made \d+/)[0]]).toEqual([1, "Made 2"]);
+  await applied(0, relay, module, "--check");
+});
+
+it("fails if the cluster leaves a new subscription behind stored messages", async () => {
+  const namespace = newNamespace();
+  const name = `${namespace}/t`;
+  await t.admin.namespaces.create(namespace);
+  await t.admin.subscriptions.create(name, "keeps");
+  await send(site, name, "a", "b");
+  const relay = await startRelay(t.adminUrl, async (request) => {
+    if (!request.endsWith("/subscription/mail")) return undefined;
+    await t.admin.subscriptions.create(name, "mail", "latest");
+    return 500;
+  });
+  const module = write(namespace, `export default defineSubscription({ topic: NS + "/t", subscription: "mail" });`);
+  expect(await applied(1, relay, module, "--yes")).toMatch(
+    /subscription mail.*skip 2 entries.*replay .*--since earliest/,
+  );
+});
+
+it("checks a consumer's own schema and backoff against what the plan sets up", async () => {
+  const causes = async (code, options) => {
+    const module = write(
+      newNamespace(),
+      `export const t = defineTopic(NS + "/t", { schema: jsonSchema(z.object({ id: z.number() })), setup: { policies: { messageTTL: 60 } } });
+      export const s = defineSubscription({ topic: t.name, subscription: "s", ${options} });`,
+    );
+    return (await planned(code, module)).conflicts.map(({ cause, origin }) => `${cause} ${origin.split(" ")[0]}`);
+  };
+  const backoff = (ms) =>
+    `deadLetterPolicy: { maxRedeliverCount: 3 }, negativeAckRedeliveryBackoff: (n) => ${ms} * 2 ** n`;
+  expect(await causes(0, `schema: jsonSchema(z.object({ more: z.string().optional() })), ${backoff(8000)}`)).toEqual(
+    [],
+  );
+  expect(await causes(1, backoff(9000))).toEqual(["ttl s"]);
+  expect(await causes(1, "schema: jsonSchema(z.object({ more: z.string() }))")).toEqual(["subscription s"]);
+  expect(await causes(1, "schema: int32Schema()")).toEqual(["subscription s"]);
+});
+
+it("loads each module with the tsconfig.json nearest to it", async () => {
+  // tsx ignores the aliases of modules in node_modules.
+  const anchor = join(root, ".cache", `aliases-${randomUUID()}`, "anchor");
+  onTestFinished(() => rmSync(dirname(anchor), { recursive: true }));
+  const modules = ["page", "worker"].map((name) => {
+    const code = readFileSync(write(newNamespace(), `export default ${topic(name)};`), "utf8");
+    beside(anchor, `${name}/src/topic.mjs`, code);
+    beside(anchor, `${name}/tsconfig.json`, JSON.stringify({ compilerOptions: { paths: { "@/*": ["./src/*"] } } }));
+    return beside(anchor, `${name}/src/topics.mts`, 'export { default } from "@/topic.mjs";');
+  });
+  const { steps } = await planned(0, ...modules);
+  expect(local(steps.filter(({ action }) => action === "create-topic"))).toEqual(["page", "worker"]);
+});
