@@ -18,7 +18,7 @@ const SECTIONS = [
   ],
   [
     "Topic setup",
-    "These are the fields of a definition's `setup`, which only `pulsewire apply`, `dev` and test clusters read.",
+    "These are the fields of a definition's `setup`, which `pulsewire apply`, `dev` and test clusters apply.",
     "TopicSetup",
   ],
   ["Topic policies", "These are the fields of `setup.policies`.", "TopicSetupPolicies"],

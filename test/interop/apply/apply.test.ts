@@ -57,10 +57,9 @@ describe.each(["2.10.2", "3.0.7", "4.2.4", "5.0.1"] as const)("%s", (version) =>
   });
 });
 
-describe("2.10.2 without topic policies", () => {
-  const broker = forSuite(() =>
-    startVersion({ version: "2.10.2", settings: [...LOCKED, "topicLevelPoliciesEnabled=false"] }),
-  );
+describe.each(["topicLevelPoliciesEnabled", "systemTopicEnabled"])("2.10.2 without %s", (setting) => {
+  const settings = [...LOCKED, "topicLevelPoliciesEnabled=true", `${setting}=false`];
+  const broker = forSuite(() => startVersion({ version: "2.10.2", settings }));
   it("never skips a declared policy, and works without one", () => expectWithoutPolicies(siteOf(broker()), write));
 });
 

@@ -2,6 +2,7 @@
 import { pathToFileURL } from "node:url";
 import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
+import { ifExists } from "@pulsewire/workbench/admin/requests";
 import { expect, it } from "vitest";
 import { spawnCli } from "../../../support/spawn-cli.ts";
 import { applied, newNamespace, SERVICE, type Site, send, type useModules } from "./apply-fixture.ts";
@@ -228,6 +229,37 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     await admin.request("DELETE", subscriptionAdminPath(`persistent://${namespace}/${name}`, subscription));
     const output = await applied(1, site(), write(namespace, code.replace("partitions: 2", "partitions: 3")));
     expect(output).toContain(`update-partitioned-topic 'persistent://${namespace}/o ä?x=1#$(id)'\\''' --partitions 3`);
+  });
+
+  it("keeps letters from the expiries of their namespace, or warns", async () => {
+    const { admin } = site();
+    const namespace = await existingNamespace();
+    await admin.namespaces.setPolicy(namespace, "messageTTL", 3600);
+    await admin.namespaces.setPolicy(namespace, "subscriptionExpirationTime", 90);
+    const module = write(namespace, SERVICE);
+    const output = await applied(0, site(), module);
+    expect(output).toMatch(/DLQ\n.*messageTTL to 0.*\n +in effect now: 3600, inherited/s);
+    const dead = `${namespace}/orders-billing-DLQ`;
+    expect(await admin.topics.getPolicy(dead, "messageTTL")).toBe(0);
+    const expiry = await ifExists(admin.topics.getPolicy(dead, "subscriptionExpirationTime"));
+    const warns = (text) => /Warning: .*DLQ.*\n(Warning.*\n)*.*inherits the subscriptionExpirationTime 90/.test(text);
+    expect([warns(output), warns(await applied(0, site(), module, "--check"))]).toEqual([expiry !== 0, expiry !== 0]);
+  });
+
+  it("asks before it cuts a global retention", async () => {
+    const { admin } = site();
+    const topic = `${await existingNamespace()}/t`;
+    await admin.topics.create(topic);
+    const body = { retentionTimeInMinutes: 525_600, retentionSizeInMB: -1 };
+    const path = `/admin/v2/persistent/${topic}/retention`;
+    await admin.request("POST", path, { query: { isGlobal: true }, body });
+    await expect
+      .poll(() => admin.request("GET", path, { query: { isGlobal: true } }), { timeout: 10_000 })
+      .toEqual(body);
+    await send(site(), topic, "a");
+    const setup = "{ policies: { retention: { retentionTimeInMinutes: 60, retentionSizeInMB: -1 } } }";
+    const module = write("", `export default defineTopic("${topic}", { setup: ${setup} });`);
+    expect(await applied(1, site(), module)).toMatch(/! set retention.*\n.*525600.*, global/);
   });
 
   it("takes three packages that share two topics through a rename, a removal and a schema change", () =>
