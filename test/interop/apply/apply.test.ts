@@ -17,6 +17,7 @@ import {
   useModules,
 } from "../../commands/tools/apply/apply-fixture.ts";
 import { startLockedCluster } from "../../packaging/production/locked-cluster.ts";
+import { NO_TRANSACTIONS } from "../../support/real-broker.ts";
 import { forSuite } from "../../support/suite-options.ts";
 import { sleep, until } from "../client/kit.ts";
 import { startVersion } from "../versions/start-version.ts";
@@ -58,7 +59,7 @@ describe.each(["2.10.2", "3.0.7", "4.2.4", "5.0.1"] as const)("%s", (version) =>
 });
 
 describe.each(["topicLevelPoliciesEnabled", "systemTopicEnabled"])("2.10.2 without %s", (setting) => {
-  const settings = [...LOCKED, "topicLevelPoliciesEnabled=true", `${setting}=false`];
+  const settings = [...LOCKED, NO_TRANSACTIONS, "topicLevelPoliciesEnabled=true", `${setting}=false`];
   const broker = forSuite(() => startVersion({ version: "2.10.2", settings }));
   it("never skips a declared policy, and works without one", () => expectWithoutPolicies(siteOf(broker()), write));
 });

@@ -1,4 +1,5 @@
-import { pause, type ServerRuntime } from "@pulsewire/runtime";
+import { isDeepStrictEqual } from "node:util";
+import type { ServerRuntime } from "@pulsewire/runtime";
 import { counted } from "@pulsewire/runtime/units";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
@@ -14,17 +15,18 @@ import { formatJson } from "../terminal/json.ts";
 import { Progress } from "../terminal/progress.ts";
 import { shownTopic } from "../terminal/shown-topic.ts";
 import { answerIn } from "./answer.ts";
-import { carryOut, type Failure, isLasting, refusesMarks } from "./carry-out.ts";
+import type { Failure } from "./carry-out.ts";
+import { type Convergence, converge } from "./converge.ts";
 import { planOf } from "./plan.ts";
 import { planLines, riskText, stepText } from "./plan-text.ts";
 import {
   isMarking,
+  joined,
   needsConfirmation,
   type Plan,
   type PlannedCluster,
   plannedCluster,
   type Risky,
-  type Step,
   type TopicStep,
 } from "./steps.ts";
 import { loadWanted, type Wanted } from "./wanted-modules.ts";
@@ -37,9 +39,6 @@ export interface ApplyOptions extends TargetOptions {
   readonly owner?: string;
 }
 
-/** How often the command carries out a plan. Simultaneous runs make each other's steps fail. */
-const PASSES_MAX = 4;
-const PAUSE_MS = 250;
 /** The number of steps that the question repeats. */
 const ASKED_MAX = 3;
 
@@ -99,9 +98,6 @@ class Run {
   readonly #target: Target;
   readonly #options: ApplyOptions;
   readonly #runtime: ServerRuntime;
-  /** The marks that are set, or that the cluster refuses. Another run can take a mark back at once. */
-  readonly #marked = new Set<string>();
-  #refusesMarks = false;
 
   constructor(wanted: Wanted, cluster: PlannedCluster, target: Target, options: ApplyOptions, runtime: ServerRuntime) {
     this.#wanted = wanted;
@@ -115,11 +111,7 @@ class Run {
     const { dryRun, check, json, yes } = this.#options;
     const plan = await this.#plan();
     const left = plan.leftovers.length === 0 ? "" : ` It leaves ${counted(plan.leftovers.length, "leftover")} to you.`;
-    const end = (status: Outcome["status"], line: string): Outcome => ({
-      ...plan,
-      status,
-      summary: [...(this.#refusesMarks ? [NO_MARKS] : []), line],
-    });
+    const end = (status: Outcome["status"], line: string): Outcome => ({ ...plan, status, summary: [line] });
     const url = shownUrl(adminUrlOf(this.#target).value);
     const risky = plan.steps.filter(needsConfirmation);
     this.#print(plan);
@@ -146,51 +138,36 @@ class Run {
       if (!(error instanceof UsageError)) throw error;
       return end("unconfirmed", error.message);
     }
-    const failure = await this.#converge(plan);
-    const made = plan.steps.filter((step) => !(this.#refusesMarks && isMarking(step))).length;
-    return (
-      failure ?? (made === 0 ? nothingToDo() : end("applied", `Made ${counted(made, "change")} at ${url}.${left}`))
-    );
+    const { random } = this.#runtime;
+    const result = await converge(plan, {
+      cluster: this.#cluster,
+      random,
+      confirmsAll: yes === true,
+      plan: () => this.#plan(),
+    });
+    if (result.end !== "done") return this.#failed(result);
+    // Only a topic that exists shows which policies the cluster lacks.
+    const later = result.plan.warnings.filter((own) => !plan.warnings.some((first) => isDeepStrictEqual(first, own)));
+    this.#print(joined([{ warnings: later }]));
+    const { status, summary } =
+      result.made === 0 ? nothingToDo() : end("applied", `Made ${counted(result.made, "change")} at ${url}.${left}`);
+    return {
+      ...joined([plan, { warnings: later }]),
+      status,
+      summary: [...(result.lacksMarks ? [NO_MARKS] : []), ...summary],
+    };
   }
 
-  /** Carries out a plan until a new one is empty. Resolves with an outcome only after a failure. */
-  async #converge(first: Plan): Promise<Outcome | undefined> {
-    const { clock, random } = this.#runtime;
-    const confirmed = new Set(first.steps.filter(needsConfirmation).map(keyOf));
-    let plan = first;
-    const failed = (...lines: string[]): Outcome => {
-      const summary = [
-        ...lines,
-        "The cluster may have a part of the changes. Once the cause is gone, the next run completes them.",
-      ];
-      return { ...plan, status: "failed", summary };
-    };
-    for (let pass = 1; ; pass++) {
-      const failures = await this.#carryOut(plan.steps);
-      const lines = failures.map((failure) => this.#failureLine(failure));
-      if (failures.some(isLasting)) return failed(...lines);
-      if (failures.length > 0 || pass > 1) await pause(clock, pass * PAUSE_MS * (1 + random.float()));
-      try {
-        const next = await this.#plan();
-        plan = { ...next, steps: next.steps.filter((step) => !this.#marked.has(keyOf(step))) };
-      } catch (error) {
-        // Another run can be in the middle of a step.
-        if (pass === PASSES_MAX || isLasting({ error })) return failed(...lines, explained(this.#target, error));
-        plan = { ...plan, steps: [] };
-        continue;
-      }
-      if (plan.steps.length + plan.conflicts.length === 0) return undefined;
-      const isUnconfirmed =
-        !this.#options.yes && plan.steps.some((step) => needsConfirmation(step) && !confirmed.has(keyOf(step)));
-      if (plan.conflicts.length === 0 && !isUnconfirmed && pass < PASSES_MAX) continue;
-      this.#print(plan, "Still to do:");
-      return failed(
-        ...lines,
-        ...(isUnconfirmed
-          ? ["The cluster has changed meanwhile, and the steps marked with ! need a confirmation."]
-          : []),
-      );
-    }
+  #failed({ end, plan, failures }: Convergence): Outcome {
+    if (end !== "stopped") this.#print(plan, "Still to do:");
+    const summary = [
+      ...failures.map((failure) => this.#failureLine(failure)),
+      ...(end === "unconfirmed"
+        ? ["The cluster has changed meanwhile, and the steps marked with ! need a confirmation."]
+        : []),
+      "The cluster may have a part of the changes. Once the cause is gone, the next run completes them.",
+    ];
+    return { ...plan, status: "failed", summary };
   }
 
   async #plan(): Promise<Plan> {
@@ -202,35 +179,16 @@ class Run {
     return await planOf(this.#wanted, this.#cluster, () => count++);
   }
 
-  async #carryOut(steps: readonly Step[]): Promise<Failure[]> {
-    let count = 0;
-    using _ = new Progress(this.#runtime.clock, () => `Made ${count} of ${counted(steps.length, "change")}`);
-    const all = await carryOut(steps, this.#cluster, (step) => {
-      count++;
-      if (isMarking(step)) this.#marked.add(keyOf(step));
-    });
-    for (const { step } of all.filter(refusesMarks)) {
-      this.#marked.add(keyOf(step));
-      this.#refusesMarks = true;
-    }
-    return all.filter((failure) => !refusesMarks(failure));
-  }
-
   #print(plan: Plan, ...head: string[]): void {
     const lines = planLines(plan, colorsFor(process.stdout));
     if (!this.#options.json && lines.length > 0) console.log([...head, ...lines].join("\n"));
   }
 
-  #failureLine({ step, error }: Failure): string {
+  #failureLine({ step, error }: Partial<Failure>): string {
+    if (step === undefined) return explained(this.#target, error);
     const name = "topic" in step ? shownTopic(step.topic) : step.namespace;
     return `${name}: cannot ${stepText(step)}. ${explained(this.#target, error)}`;
   }
-}
-
-/** Identifies a step in a later plan. */
-function keyOf(step: Step): string {
-  const name = "policy" in step ? step.policy : "subscription" in step && step.subscription.name;
-  return JSON.stringify(["topic" in step && step.topic, step.action, name]);
 }
 
 /** Names each step that needs the confirmation, with what it can do. */
