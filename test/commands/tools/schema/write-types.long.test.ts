@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, symlinkSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
 import { record, useScratch } from "./schema-fixture.ts";
@@ -121,6 +121,35 @@ describe("the names of schema types", () => {
     for (let count = 1; count <= sources.length; count++) {
       const [, output] = await types(...sources.slice(0, count));
       expect(output.match(/(?<=^export const ).*(?= =)/gm)?.sort()).toEqual(expected.slice(0, count).sort());
+    }
+  });
+});
+
+describe("a folder", () => {
+  it("includes its subfolders once, but not node_modules, hidden folders or those above it", async () => {
+    const paths = { "z.avsc": "Z", "a/b/refund.avsc": "Refund", "node_modules/x.avsc": "X", ".git/y.avsc": "Y" };
+    for (const [path, name] of Object.entries(paths)) files.write(`tree/in/${path}`, record(name, []));
+    files.write("tree/outside.avsc", record("Outside", []));
+    for (const [link, target] of Object.entries({ "a/loop": "..", up: "..", again: "a", self: "self" })) {
+      symlinkSync(target, files.path(`tree/in/${link}`));
+    }
+    expect(await declaredIn(files.path("tree/in"))).toEqual(["Refund", "Z", "refundSchema", "zSchema"]);
+  });
+
+  it("rejects files of two subfolders with one name, unless one of them is named first", async () => {
+    files.write("clash/v1/order.avsc", record("Order", []));
+    const second = files.write("clash/v2/order.avsc", ORDER);
+    const message = expect.stringMatching(/v1.order.avsc and .*v2.order.avsc would both export orderSchema/);
+    expect(await types(files.path("clash"))).toEqual([1, message]);
+    expect(await declaredIn(second, files.path("clash"))).toEqual(
+      expect.arrayContaining(["orderSchema", "v1OrderSchema"]),
+    );
+  });
+
+  it("names the supported endings for another kind of file", async () => {
+    const path = files.write("idl/order.avdl", "record Order {}");
+    for (const source of [path, files.path("idl"), "order.avdl", "idl/*.avdl", "README.md"]) {
+      expect(await types(source)).toEqual([1, expect.stringMatching(/\.avsc(,| or) \.proto/)]);
     }
   });
 });

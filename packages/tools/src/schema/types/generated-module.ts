@@ -76,7 +76,8 @@ function sourcesOf(codec: Codec): NamedSource[] {
   return [{ sent: codec.sent, received: codec.received, notation: codec.kind === "protobuf" ? "Proto" : "Avro" }];
 }
 
-function schemaNames(texts: readonly string[]): string[] {
+/** Returns the names that the constant of a schema can have, the best first. */
+export function schemaNames(texts: readonly string[]): string[] {
   const names = texts.map((text) => {
     const words = pascalCase(text).replace(/Schema$/, "");
     const camel = words.replace(/^\p{Lu}+(?=\p{Lu}\p{Ll})|^\p{Lu}+/u, (start) => start.toLowerCase());

@@ -1,4 +1,5 @@
-import { basename, dirname, resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { basename, dirname, extname, resolve } from "node:path";
 import { TopicName } from "@pulsewire/protocol";
 import { about, type Definition, shortName, unfitDefault } from "@pulsewire/workbench/schemas/definition";
 import { UsageError } from "@pulsewire/workbench/usage-error";
@@ -8,7 +9,7 @@ import { isFileName, SchemaFiles } from "../files/schema-files.ts";
 import type { SchemaOptions } from "../schema-options.ts";
 import { codecOf, isOnlyType } from "./codec.ts";
 import { checkGenerated, clientPackageAt, writeGenerated } from "./generated-file.ts";
-import { type Entry, generatedModule } from "./generated-module.ts";
+import { type Entry, generatedModule, schemaNames } from "./generated-module.ts";
 import { TopicKeys } from "./topic-keys.ts";
 
 /** Returns the schema of a topic, and whether its text is the one that is registered. */
@@ -21,9 +22,14 @@ export async function writeTypes(
   schemaOf: SchemaOf,
 ): Promise<number> {
   const { out, check, version, root } = options;
-  const sources = expandSources(given);
+  const groups = given.map((source) => expandSources([source]));
+  const sources = groups.flat();
   const paths = [...new Map(sources.filter(isFileName).map((path) => [resolve(path), path])).values()];
   const topics = sources.filter((source) => !isFileName(source));
+  const unsupported = topics.find(isOtherFile);
+  if (unsupported !== undefined) {
+    throw new UsageError(`${unsupported} is no topic, and does not end with .avsc, .proto or .json`);
+  }
   if (check && out === undefined) throw new UsageError("--check needs the file to compare, with --out");
   if (out !== undefined && /\.([cm]?js|jsx|json|d\.[cm]?ts)$/i.test(out)) {
     throw new UsageError(
@@ -41,17 +47,22 @@ export async function writeTypes(
 
   const entries = new Map<string, Entry>();
   const files = new SchemaFiles(paths, options);
-  for (const source of sources) {
-    if (!isFileName(source)) {
-      const entry = await entryOfTopic(source, schemaOf, options).catch((error: unknown) => {
-        if (!(error instanceof UsageError) || !isFolder(source)) throw error;
-        throw new UsageError(`${error.message.replace(/\.$/, "")}. For the files in the folder, write ./${source}`);
-      });
-      const definition = keys && { name: entry.topic, key: keys.codeFor(entry.topic, entry.codec.sent) };
-      entries.set(entry.subject, { ...entry, definition });
-    } else {
-      for (const [index, entry] of (await entriesOfFile(source, files, options)).entries())
-        entries.set(`${index} ${resolve(source)}`, entry);
+  for (const group of groups) {
+    const owners = new Map<string, string>();
+    for (const source of group) {
+      if (!isFileName(source)) {
+        const entry = await entryOfTopic(source, schemaOf, options).catch((error: unknown) => {
+          if (!(error instanceof UsageError) || !isFolder(source)) throw error;
+          throw new UsageError(`${error.message.replace(/\.$/, "")}. For the files in the folder, write ./${source}`);
+        });
+        const definition = keys && { name: entry.topic, key: keys.codeFor(entry.topic, entry.codec.sent) };
+        entries.set(entry.subject, { ...entry, definition });
+      } else if (!entries.has(`0 ${resolve(source)}`)) {
+        for (const [index, entry] of (await entriesOfFile(source, files, options)).entries()) {
+          claimName(entry, source, owners);
+          entries.set(`${index} ${resolve(source)}`, entry);
+        }
+      }
     }
   }
   if (entries.size === 0) throw new UsageError(`There is no message in ${paths.join(", ")}`);
@@ -62,6 +73,28 @@ export async function writeTypes(
   else if (check) return checkGenerated(out, code);
   else writeGenerated(out, code);
   return 0;
+}
+
+/** Returns whether an argument without a supported ending stands for a file all the same. */
+function isOtherFile(source: string): boolean {
+  if (source.includes("://")) return false;
+  return (
+    /^\.{0,2}[\\/]|\.av(dl|pr)$/i.test(source) || (extname(source) !== "" && existsSync(source) && !isFolder(source))
+  );
+}
+
+/**
+ * Throws a `UsageError` if files in two subfolders of one source want the same name. Otherwise, a new subfolder could give
+ * an exported name to another schema.
+ */
+function claimName({ names, hasSchema }: Entry, path: string, owners: Map<string, string>): void {
+  if (!hasSchema) return;
+  const [name = ""] = schemaNames(names);
+  const owner = owners.get(name) ?? path;
+  owners.set(name, owner);
+  if (dirname(owner) === dirname(path)) return;
+  const remedy = "Rename one, or name the file that keeps the name before the folder";
+  throw new UsageError(`${owner} and ${path} would both export ${name}. ${remedy}`);
 }
 
 async function entriesOfFile(path: string, files: SchemaFiles, options: SchemaOptions): Promise<Entry[]> {
@@ -87,8 +120,6 @@ async function entryOfTopic(
   schemaOf: SchemaOf,
   options: SchemaOptions,
 ): Promise<Entry & { topic: string }> {
-  if (/^\.{0,2}[\\/]/.test(given))
-    throw new UsageError(`${given} is no topic, and does not end with .avsc, .proto or .json`);
   const { definition, isExact } = await schemaOf(given);
   const topic = TopicName.parse(TopicName.parse(given).partitionedTopicName);
   const { tenant, namespacePortion, localName } = topic;
