@@ -67,6 +67,15 @@ export { sameType } from "./same-type.ts";
 export { encodeAvroJson } from "./standard-json.ts";
 export { alternativesOf, shapesIn } from "./validators/alternatives.ts";
 export { avroDefinition, isAvroName } from "./validators/avro-definition.ts";
+export {
+  areApart,
+  EVENTS_PROPERTY,
+  eventProperties,
+  eventsIn,
+  type RecordedEvent,
+  recordedEvent,
+  type UnionEvent,
+} from "./validators/events.ts";
 export { structureOf } from "./validators/libraries/structure.ts";
 export { negotiate, type Role, type Verdict, type Version } from "./validators/negotiation.ts";
 export type { PayloadOrigin } from "./validators/payload.ts";

@@ -1,9 +1,12 @@
 import {
   avroDefinition,
+  eventProperties,
+  eventsIn,
   extendedDefinition,
   type JsonDialect,
   jsonTypeOf,
   parseValue,
+  recordedEvent,
   type Shape,
   type StandardValidator,
   shapesIn,
@@ -55,16 +58,20 @@ export function validatorSchema(validator: StandardValidator, options: Validator
   };
   const name = options.name ?? title ?? "Value";
   const takesBytes = hasBytesIn(early);
+  const events = isDerived ? eventsIn(stored ?? early).filter(({ isAlone }) => !isAlone) : [];
+  const recorded = eventProperties(events.map(recordedEvent));
   // Effect describes bytes as a string. Without the property, other validators would take their base64 for text.
   const properties =
-    takesBytes && stored !== undefined && !hasBytesIn(described) ? { [BYTES_IN_STRINGS]: "base64" } : {};
+    takesBytes && stored !== undefined && !hasBytesIn(described)
+      ? { ...recorded, [BYTES_IN_STRINGS]: "base64" }
+      : recorded;
   const plain =
     definition === false
       ? undefined
       : jsonInfo(definitionText(definition ?? avroDefinition(described, name)), properties);
   const isShared = isDerived && (dialect === "java" || dialect === "python");
   const shared = (isStrict: boolean): string => definitionText(avroDefinition(early, name, dialect, isStrict));
-  const info = isShared ? jsonInfo(shared(false), { [STRICT_DEFINITION]: shared(true) }) : plain;
+  const info = isShared ? jsonInfo(shared(false), { ...recorded, [STRICT_DEFINITION]: shared(true) }) : plain;
   const defined = plain && typeOf(plain);
   const make = (dialect: JsonDialect | undefined, version?: SchemaInfo): Schema<unknown> => {
     const own = defined && jsonTypeOf(defined, dialect);

@@ -62,7 +62,7 @@ function parser(): Command {
     .option("--json", "print the verdict and the report as JSON")
     .addHelpText(
       "after",
-      "\nExits with 0 if the schema is compatible, with 1 if it is not, and with 2 after a failure.",
+      "\nExits with 0 if the schema is compatible, with 1 if it is not or readers would get wrong values, and with 2 after a failure.",
     );
   readingFiles(program.command("types"))
     .description("write TypeScript types and a Schema for topics or files")

@@ -256,8 +256,21 @@ It cannot read messages of version 2:
     expect(native.match(/count: .*/g)).toEqual(["count: int64 is read as int32, which changes values that do not fit"]);
   });
 
+  it("lists the wrong values in its JSON, and still uploads such a schema", async () => {
+    const proto = (fields: string): string => files.write("m.proto", `syntax = "proto3"; message M { ${fields} }`);
+    await schema("upload", "renamed", proto("string a = 1;"));
+    const [code, output] = await schema("check", "renamed", proto("string b = 1;"), "--json");
+    const wrongValues = [
+      { version: 0, direction: "backward", path: "b" },
+      { version: 0, direction: "forward", path: "a" },
+    ];
+    expect([code, JSON.parse(output)]).toMatchObject([1, { compatible: false, wrongValues }]);
+    expect((await schema("upload", "renamed", files.path("m.proto")))[0]).toBe(0);
+    expect((await schema("check", "renamed", files.path("m.proto")))[0]).toBe(0);
+  });
+
   let changes = 0;
-  /** Returns the lines about fields in the report on an accepted change, first those for the new readers. */
+  /** Returns the first wrong value of each reader in the report on an accepted change, new readers first. */
   async function listed(before: string, after: string, ...flags: string[]): Promise<string[]> {
     const topic = `misread-${changes++}`;
     await admin.request("PUT", `/admin/v2/persistent/public/default/${topic}`);
@@ -266,8 +279,13 @@ It cannot read messages of version 2:
       body: "BACKWARD",
     });
     const [code, output] = await schema("check", topic, after);
-    expect([code, output]).toEqual([0, expect.stringContaining("is compatible")]);
-    return output.match(/(?<=^ {2}).*/gm) ?? [];
+    const lines = output.match(/(?<=without an error:\n {2}).*/g) ?? [];
+    const verdict =
+      lines.length > 0
+        ? [1, expect.stringMatching(/^\S+ would give readers of \S+ wrong values/)]
+        : [0, expect.stringContaining("is compatible")];
+    expect([code, output]).toEqual(verdict);
+    return lines;
   }
   const time = (unit: string): object => ({ type: "long", logicalType: `timestamp-${unit}` });
   const decimal = (scale: number, precision = 9): object => ({

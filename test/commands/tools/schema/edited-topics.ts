@@ -49,6 +49,11 @@ const EDITS: Record<string, [before: AnySchema | "unused", after: AnySchema]> = 
   retyped: [json({ count: z.number() }), json({ count: z.string() })],
   widened: [json({ count: z.int32() }), json({ count: z.int() })],
   member: [jsonSchema(z.union([placed, paid])), jsonSchema(z.union([placed, paid, lost]))],
+  "member-required": [
+    jsonSchema(z.union([placed, paid])),
+    jsonSchema(z.union([placed, paid.extend({ iban: z.string() })])),
+  ],
+  untagged: ["unused", jsonSchema(z.union([z.object({ a: z.string() }), z.object({ b: z.string() })]))],
   nested: [json({ event: z.union([placed, paid]) }), json({ event: z.union([lost, paid, placed]) })],
   foreign: [jsonSchema({ definition: record(), dialect: "python" }), json()],
   "json-on-avro": [avro(), json()],

@@ -84,8 +84,9 @@ it.each([
   ["FULL/retyped", /Producers cannot connect.*count.*Consumers cannot connect.*count/s],
   ["FULL/nested", /Producers can connect. They register a new version.\n {2}Consumers can connect/],
   ["FORWARD/avro-required", /Producers can connect.*Consumers cannot connect.*count: /s],
+  ["FULL/member-required", /is incompatible.*Producers can connect.*event with type "paid".*iban: /s],
   ["FULL/pair-required", /value\.count: /],
-  ["FULL/proto-field", /is compatible.*does not object.*id: /s],
+  ["FULL/proto-field", /is incompatible.*Producers can connect.*get wrong values.*id: /s],
   ["locked/optional", /automatic updates are off. Run `pulsewire schema upload MODULE --/],
 ])("explains the verdict for %s", (name, expected) => {
   expect(resultOf(name).report.join("\n")).toMatch(expected);
@@ -93,11 +94,9 @@ it.each([
 
 it.each([
   ["FULL/same", {}],
+  ["FULL/untagged", { members: ["a", "b"] }],
   ["FULL/tightened", { required: ["count"] }],
-  [
-    "FULL/member",
-    { values: ["type", "reason"], forms: ["at"], members: ["type", "amount", "at", "reason"], opaque: ["details"] },
-  ],
+  ["FULL/member", { values: ["type", "reason"], forms: ["at"], opaque: ["details"] }],
 ])("lists what the registry cannot see of %s", (name, expected) => {
   const listed = Object.fromEntries(resultOf(name).unchecked.map(({ kind, fields }) => [kind, fields]));
   expect(listed).toEqual({ ...expected, refinements: [] });

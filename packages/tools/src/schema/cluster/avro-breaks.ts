@@ -1,10 +1,12 @@
 import { type AvroType, type AvroUnion, branchName, readProblems, WorkLimit } from "@pulsewire/schemas";
-import { type Break, broken, eachPair, joined } from "./field-pairs.ts";
+import { type Break, broken, eachPair, joined, misread } from "./field-pairs.ts";
 
 /** Maximum number of a union's branches that are tried for each of the writer's. */
 const BRANCHES_TRIED_MAX = 20;
 /** The integers that have more digits than a reader's floating-point type. */
 const ROUNDED: Readonly<Record<string, readonly string[]>> = { float: ["int", "long"], double: ["long"] };
+
+export const ROUNDS = "which rounds large values";
 
 type Single = Exclude<AvroType, AvroUnion>;
 
@@ -32,32 +34,36 @@ export function avroBreaks(reader: AvroType, writer: AvroType, format: string): 
     } else if (read.kind === "array" && written.kind === "array") add(read.items, written.items, `${path}[]`);
     else if (read.kind === "map" && written.kind === "map") add(read.values, written.values, `${path}{}`);
     else {
-      const message = misreading(read, written, format);
-      if (message !== undefined && (read.kind === written.kind || reads(read, written)))
-        breaks.push(broken(path, message));
+      const found = breakOf(read, written, format, path);
+      if (found !== undefined && (read.kind === written.kind || reads(read, written))) breaks.push(found);
     }
   });
   return breaks;
 }
 
 /** Returns what goes wrong with the values of a type without parts, although Avro's rules allow the pair. */
-function misreading(read: Single, written: Single, format: string): string | undefined {
+function breakOf(read: Single, written: Single, format: string, path: string): Break | undefined {
   if (read.kind === "enum" && written.kind === "enum") {
     const known = new Set(read.symbols);
     const symbols = written.symbols.filter((symbol) => !known.has(symbol)).join(", ");
     return symbols !== "" && read.default === undefined
-      ? `the reader's enum has no default, and lacks ${symbols}`
+      ? broken(path, `the reader's enum has no default, and lacks ${symbols}`)
       : undefined;
   }
   const [expected, actual] = [meaningOf(read), meaningOf(written)];
-  if (read.logicalType !== written.logicalType || (read.logicalType === "decimal" && expected !== actual)) {
-    return `${actual} is read as ${expected}, without a conversion`;
-  }
+  const isUnconverted =
+    read.logicalType !== written.logicalType || (read.logicalType === "decimal" && expected !== actual);
+  const unconverted = `${actual} is read as ${expected}, without a conversion`;
+  // A logical type that only one side has can name what the plain value has always meant. Only a decimal changes it.
+  const logicalTypes = [read.logicalType, written.logicalType];
+  if (isUnconverted && (!logicalTypes.includes(undefined) || logicalTypes.includes("decimal")))
+    return misread(path, unconverted);
   const change = `${written.kind} is read as ${read.kind}`;
   if (format === "JSON" && (read.kind === "bytes") !== (written.kind === "bytes")) {
-    return `${change}, but JSON has bytes in base64`;
+    return misread(path, `${change}, but JSON has bytes in base64`);
   }
-  return ROUNDED[read.kind]?.includes(written.kind) ? `${change}, which rounds large values` : undefined;
+  if (ROUNDED[read.kind]?.includes(written.kind)) return misread(path, `${change}, ${ROUNDS}`);
+  return isUnconverted ? broken(path, unconverted) : undefined;
 }
 
 function meaningOf({ kind, logicalType, properties }: Single): string {

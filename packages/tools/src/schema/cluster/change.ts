@@ -10,7 +10,7 @@ import { SchemaFiles } from "../files/schema-files.ts";
 import type { SchemaOptions } from "../schema-options.ts";
 import type { SchemaRules } from "../schema-rules.ts";
 import type { Registry } from "./registry.ts";
-import { type Change, reportOf, reportOfKnown } from "./report.ts";
+import { type Change, reportOf, reportOfKnown, wrongValueLines, wrongValues } from "./report.ts";
 
 /** Runs `pulsewire schema check`. Returns the exit code. */
 export async function checkSchema(
@@ -22,8 +22,16 @@ export async function checkSchema(
 ): Promise<0 | 1> {
   const change = await readChange(registry, rules, name, path, options);
   const { topic, definition } = change;
-  const conclude = (compatible: boolean, strategy: string | undefined, report: readonly string[]): 0 | 1 => {
-    console.log(options.json ? formatJson({ topic, compatible, strategy, report }) : report.map(printable).join("\n"));
+  const wrong = await wrongValues(change);
+  const conclude = (isAccepted: boolean, strategy: string | undefined, lines: readonly string[]): 0 | 1 => {
+    const compatible = isAccepted && wrong.length === 0;
+    const misreads = `${path} would give readers of ${topic} wrong values, although the cluster accepts it.`;
+    const report = [...(isAccepted === compatible ? lines : lines.with(0, misreads)), ...wrongValueLines(wrong)];
+    console.log(
+      options.json
+        ? formatJson({ topic, compatible, strategy, wrongValues: wrong, report })
+        : report.map(printable).join("\n"),
+    );
     return compatible ? 0 : 1;
   };
   // The compatibility test passes on a blocked topic.

@@ -3,12 +3,15 @@ export interface Break {
   /** The field. Empty for the whole message. */
   readonly path: string;
   readonly message: string;
+  /** Whether the reader gets a wrong value in place of an error. */
+  readonly isSilent?: boolean;
 }
 
 /** Maximum number of pairs of types in which to look for what Pulsar does not check. */
 const PAIRS_MAX = 100_000;
 
 export const broken = (path: string, message: string): Break => ({ path, message });
+export const misread = (path: string, message: string): Break => ({ path, message, isSilent: true });
 export const joined = (path: string, name: string): string => [path, name].filter(Boolean).join(".");
 
 /** Calls `visit` once for each pair that it adds, without recursion. */

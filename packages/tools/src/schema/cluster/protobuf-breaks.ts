@@ -1,7 +1,7 @@
 import { type Definition, rootNameOf } from "@pulsewire/workbench/schemas/definition";
 import { loadProtobuf } from "../files/load-protobuf.ts";
 import type { ProtoEnum, ProtoField, ProtoMessage } from "../files/proto-model.ts";
-import { type Break, broken, eachPair, joined } from "./field-pairs.ts";
+import { type Break, broken, eachPair, joined, misread } from "./field-pairs.ts";
 
 /** The scalar types that Protobuf's guide calls compatible with each other. */
 const ALIKE = [/^(u?int\d+|bool|enum)$/, /^sint/, /fixed32$/, /fixed64$/, /^(string|bytes)$/, /^(message|bytes)$/];
@@ -9,9 +9,8 @@ const ALIKE = [/^(u?int\d+|bool|enum)$/, /^sint/, /fixed32$/, /fixed64$/, /^(str
 /** Returns what breaks between two PROTOBUF_NATIVE schemas. Pulsar compares only the names of their messages. */
 export async function protobufBreaks(reader: Definition, writer: Definition): Promise<Break[]> {
   const [expected, actual] = [rootNameOf(reader), rootNameOf(writer)];
-  if (expected !== actual) return [broken("", `the message is ${actual}, but the reader has ${expected}`)];
   const models = new (await loadProtobuf()).ProtoModels();
-  const breaks: Break[] = [];
+  const breaks = expected === actual ? [] : [broken("", `the message is ${actual}, but the reader has ${expected}`)];
   eachPair<ProtoMessage>(models.of(reader.schema), models.of(writer.schema), (read, written, within, add) => {
     const byNumber = new Map(written.fields.map((field) => [field.number, field]));
     const byName = new Map(written.fields.map((field) => [plainName(field), field]));
@@ -19,8 +18,14 @@ export async function protobufBreaks(reader: Definition, writer: Definition): Pr
       const path = joined(within, field.name);
       const own = byNumber.get(field.number);
       const isSame = own !== undefined && plainName(own) === plainName(field);
-      const message = misreading(field, own, isSame ? own : byName.get(plainName(field)));
-      if (message !== undefined) breaks.push(broken(path, message));
+      const isRequired = field.label === "required";
+      const namesake = isSame ? own : byName.get(plainName(field));
+      const message = misreading(field, own, namesake) ?? displacement(field, read, byNumber);
+      // A reader skips a field that it does not expect, and fails only if it then lacks a required one.
+      if (message !== undefined && (own !== undefined || !isRequired)) breaks.push(misread(path, message));
+      else if (isRequired && own?.label !== "required") {
+        breaks.push(broken(path, "the reader requires this field, but the writer does not"));
+      }
       if (own !== undefined && isMessage(field.type) && isMessage(own.type)) add(field.type, own.type, path);
     }
   });
@@ -32,15 +37,12 @@ function plainName({ name }: ProtoField): string {
   return name.replaceAll("_", "").toLowerCase();
 }
 
-/** Returns what goes wrong with a field, given the writer's fields with its number and with its name. */
+/** Returns why a field gets wrong values, given the writer's fields with its number and with its name. */
 function misreading(
   field: ProtoField,
   own: ProtoField | undefined,
   namesake: ProtoField | undefined,
 ): string | undefined {
-  if (field.label === "required" && own?.label !== "required") {
-    return "the reader requires this field, but the writer does not";
-  }
   if (namesake !== undefined && namesake !== own) {
     return `the field has the number ${namesake.number}, but the reader expects ${field.number}`;
   }
@@ -50,7 +52,25 @@ function misreading(
   if (isNarrower(kindOf(field), kindOf(own)) || isNarrower(field.key ?? "", own.key ?? "")) {
     return `${described(own)} is read as ${described(field)}, which changes values that do not fit`;
   }
+  if (own.label !== "required" && field.default !== own.default) {
+    return `an unset field means ${own.default ?? "zero or empty"}, but the reader has ${field.default ?? "zero or empty"}`;
+  }
   return isEnum(field.type) && isEnum(own.type) ? renumbered(field.type, own.type) : undefined;
+}
+
+/** Returns which field of the reader's oneof clears this one, if the writer can set both. */
+function displacement(
+  field: ProtoField,
+  reader: ProtoMessage,
+  written: ReadonlyMap<number, ProtoField>,
+): string | undefined {
+  const own = written.get(field.number);
+  if (field.oneof === undefined || own === undefined) return undefined;
+  const rival = reader.fields.find(({ number, oneof }) => {
+    const other = oneof === field.oneof && number !== field.number ? written.get(number) : undefined;
+    return other !== undefined && (own.oneof === undefined || other.oneof !== own.oneof);
+  });
+  return rival && `the writer can also set ${rival.name}, but the reader's oneof keeps only one of them`;
 }
 
 /** Returns the writer's enum values that the reader takes for others. A value that is only new arrives as its number. */

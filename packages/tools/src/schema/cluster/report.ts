@@ -1,3 +1,4 @@
+import type { Definition, Version } from "@pulsewire/workbench/schemas/definition";
 import type { Finding, Proposal, SchemaRules } from "../schema-rules.ts";
 import { breaksOf } from "./breaks.ts";
 import type { Break } from "./field-pairs.ts";
@@ -14,7 +15,7 @@ export interface Change extends Proposal {
   readonly path: string;
 }
 
-/** Returns the cluster's verdict, and which fields break which readers. */
+/** Returns the cluster's verdict, and which fields fail which readers. `wrongValueLines` has those that fail no reader. */
 export async function reportOf(change: Change, { isCompatible, strategy, reason }: Verdict): Promise<string[]> {
   const { registry, topic, path, versions } = change;
   if (versions.length === 0 && isCompatible) return [`${path} would be the first schema of ${topic}.`];
@@ -67,17 +68,59 @@ export function conflictLines(objections: readonly Finding[]): string[] {
   return limited(sections, "").flat();
 }
 
-/** Returns what else breaks between a change and the latest version. */
+/**
+ * Returns where readers would get wrong values without an error, between a change and any version. A topic can store
+ * messages of each version, whatever its strategy. What the latest version already misreads is not due to the change.
+ */
+export async function wrongValues({ definition, versions }: Proposal): Promise<Finding[]> {
+  const latest = versions.at(-1);
+  if (latest === undefined) return [];
+  // The encoding of a pair is a property.
+  const isLatest = latest.type === definition.type && latest.schema === definition.schema;
+  if (isLatest && latest.type !== "KEY_VALUE") return [];
+  const found: Finding[] = [];
+  for (const version of versions) {
+    const own = await findingsBetween(definition, version, true);
+    if (own.length > 0) found.push(...without(own, await findingsBetween(latest, version, true)));
+  }
+  return found;
+}
+
+export function wrongValueLines(findings: readonly Finding[]): string[] {
+  const sections = sectionsOf(findings).map(({ direction, versions, breaks }) => [
+    "",
+    direction === "backward"
+      ? `Consumers with the new schema get wrong values from messages of ${versionList(versions)}, without an error:`
+      : `Old consumers with ${versionList(versions)} get wrong values from new messages, without an error:`,
+    ...fieldLines(breaks),
+  ]);
+  return limited(sections, "").flat();
+}
+
+/** Returns what else fails between a change and the latest version. */
 async function otherBreaks({ definition, versions }: Change, objections: readonly Finding[]): Promise<Finding[]> {
   const latest = versions.at(-1);
   if (latest === undefined || objections.some(({ direction }) => direction === undefined)) return [];
-  const keyOf = ({ version, direction, path, message }: Finding): string => [version, direction, path, message].join();
-  const known = new Set(objections.map(keyOf));
-  const { version } = latest;
+  return without(await findingsBetween(definition, latest, false), objections);
+}
+
+/** Returns either the silent breaks in both directions, or the others. */
+async function findingsBetween(definition: Definition, earlier: Version, areSilent: boolean): Promise<Finding[]> {
+  const { version } = earlier;
+  const as = (direction: Finding["direction"], breaks: readonly Break[]): Finding[] =>
+    breaks
+      .filter(({ isSilent = false }) => isSilent === areSilent)
+      .map(({ path, message }) => ({ version, direction, path, message }));
   return [
-    ...(await breaksOf(definition, latest)).map((own): Finding => ({ ...own, version, direction: "backward" })),
-    ...(await breaksOf(latest, definition)).map((own): Finding => ({ ...own, version, direction: "forward" })),
-  ].filter((finding) => !known.has(keyOf(finding)));
+    ...as("backward", await breaksOf(definition, earlier)),
+    ...as("forward", await breaksOf(earlier, definition)),
+  ];
+}
+
+function without(findings: readonly Finding[], others: readonly Finding[]): Finding[] {
+  const keyOf = ({ version, direction, path, message }: Finding): string => [version, direction, path, message].join();
+  const known = new Set(others.map(keyOf));
+  return findings.filter((finding) => !known.has(keyOf(finding)));
 }
 
 /** Versions that break in one direction for the same reasons. */

@@ -25,5 +25,7 @@ export interface ProtoField {
   /** A received value lacks an `optional` field that was not sent, and has the default of a `defaulted` one. */
   readonly label: "required" | "optional" | "defaulted" | "repeated" | "map";
   readonly oneof: string | undefined;
+  /** The default that a field of proto2 declares, unless it is zero or empty. */
+  readonly default: string | undefined;
   readonly doc: string | undefined;
 }

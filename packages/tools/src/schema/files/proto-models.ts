@@ -100,6 +100,7 @@ function modelOf(main: Type, models: Models, documented: Root | undefined): Prot
         key: field instanceof protobuf.MapField ? field.keyType : entry?.fieldsById[1]?.type,
         label: field.map || entry ? "map" : field.repeated ? "repeated" : presence,
         oneof: partOf && partOf.oneof.length > 1 ? partOf.name : undefined,
+        default: field.options?.default ? String(field.options.default) : undefined,
         doc: comments?.[id]?.comment || undefined,
       });
     }

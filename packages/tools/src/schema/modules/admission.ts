@@ -1,15 +1,20 @@
 import type { SchemaInfo, SchemaTypeName } from "@pulsewire/client";
+import type { Shape } from "@pulsewire/schemas";
 import type { Definition } from "@pulsewire/workbench/schemas/definition";
 import { topicOf } from "../../admin/row.ts";
 import { printedCommand } from "../../target/printed-command.ts";
+import { ROUNDS } from "../cluster/avro-breaks.ts";
 import { blockage, knownVersion, requireFittingDefaults } from "../cluster/change.ts";
-import { type Change, conflictLines, reportOf } from "../cluster/report.ts";
+import { type Change, conflictLines, reportOf, wrongValueLines, wrongValues } from "../cluster/report.ts";
+import type { Finding } from "../schema-rules.ts";
+import { eventChanges } from "./event-changes.ts";
 import type { Offer, Offers, Question } from "./module-host.ts";
+import { revisionOf, textBeforeRevision } from "./revisions.ts";
 
 /** A topic with its versions. */
 export type Subject = Omit<Change, "definition">;
 
-/** Whether the broker accepts a client. */
+/** Whether the broker accepts a client, and whether the strategy allows the events of a producer. */
 export interface Admission {
   readonly isAccepted: boolean;
   /** A summary, which can be empty, and then the details. */
@@ -20,6 +25,10 @@ export interface Admission {
   readonly hasSpaces?: boolean;
   /** The version that `definition` already is. */
   readonly version?: number;
+  /** Whether only its events keep a producer from being accepted. The broker does not check them. */
+  readonly connectsAnyway?: boolean;
+  /** Where readers would get wrong values from a producer's schema. The lines name them, and the broker does not mind. */
+  readonly wrongValues?: readonly Finding[];
 }
 
 const accepted = (...lines: string[]): Admission => ({ isAccepted: true, lines });
@@ -40,8 +49,56 @@ function noUpdates(subject: Subject): string {
 /** Returns what happens to a producer, which makes a second offer if the broker rejects its first. */
 export async function admitProducer(
   subject: Subject,
-  { producer, fallback }: Pick<Offers, "producer" | "fallback">,
+  { producer, fallback, shape }: Pick<Offers, "producer" | "fallback"> & Partial<Pick<Offers, "shape">>,
 ): Promise<Admission> {
+  const offered = await admitOffers(subject, producer, fallback);
+  const used = offered.definition ?? changeOf(subject, producer.info)?.definition;
+  const misread = used === undefined ? [] : await wrongValues({ ...subject, definition: used });
+  // A validator's whole numbers are doubles already, although its definition calls them longs.
+  const wrong = misread.filter(({ message }) => shape === undefined || !message.endsWith(ROUNDS));
+  const admission = { ...offered, lines: [...offered.lines, ...wrongValueLines(wrong)], wrongValues: wrong };
+  const { definition, version } = admission;
+  if (shape !== undefined) return definition ? withEvents({ ...subject, definition }, admission, shape) : admission;
+  return fallback === undefined && version === undefined ? withOriginal(subject, producer, admission) : admission;
+}
+
+/**
+ * A letter topic follows the latest version of its source. If that is a revision, most letters have the version that it
+ * has copied, so the topic gets that version first.
+ */
+async function withOriginal(subject: Subject, { info }: Offer, admission: Admission): Promise<Admission> {
+  const change = changeOf(subject, info);
+  const text = change && textBeforeRevision(change.definition);
+  if (info === undefined || text === undefined) return admission;
+  const original = await admitWriter(subject, { info: { ...info, schema: Buffer.from(text) } });
+  const isDone = original.definition === undefined || original.version !== undefined;
+  return isDone && admission.definition !== undefined ? admission : original;
+}
+
+/** Adds the check of a union's events, and the property that records them for the next check. */
+async function withEvents(change: Change, admission: Admission, shape: Shape): Promise<Admission> {
+  const { registry, topic, definition, versions } = change;
+  const { isCompatible, lines: details, properties, isRecorded } = await eventChanges(change, shape);
+  if (!isCompatible) {
+    return {
+      ...rejected("The strategy does not allow their events.", ...details),
+      connectsAnyway: admission.isAccepted,
+    };
+  }
+  const lines = [...admission.lines, ...details];
+  const latest = versions.at(-1);
+  if (admission.version === undefined || latest === undefined) {
+    const recording = { ...definition, properties: { ...definition.properties, ...properties } };
+    return { ...admission, lines, definition: recording };
+  }
+  const revision = isRecorded ? undefined : revisionOf(latest, properties);
+  if (revision === undefined || !(await registry.test(topic, revision)).isCompatible) return { ...admission, lines };
+  const purpose = "`apply` and `schema upload` record the events of the union in a copy of the latest version.";
+  const { version: _, ...unregistered } = admission;
+  return { ...unregistered, lines: [...lines, purpose], definition: revision };
+}
+
+async function admitOffers(subject: Subject, producer: Offer, fallback: Offer | undefined): Promise<Admission> {
   const first = await admitWriter(subject, producer);
   if (first.isAccepted || producer.error !== undefined || fallback === undefined) return first;
   const second = await admitWriter(subject, fallback);

@@ -6,7 +6,10 @@ const LISTED_MAX = 8;
 
 const TEXTS = {
   values: ["Enum values and event types", "Deploy consumers before you send a new one, or give an enum .catch()."],
-  members: ["Required fields of a union's members", "Make a new field of an existing member optional."],
+  members: [
+    "Required fields of a union's members",
+    "Make a new field optional, or give the union a discriminator and upload it.",
+  ],
   required: ["Required here, but optional in the topic", "A message without it fails, unless you add a default."],
   forms: ["Dates, bigints, bytes, tuples and unusual keys", "Use a new field instead of changing such a type or key."],
   opaque: ["Opaque parts", "Every change passes, so deploy consumers that read both forms first."],
@@ -21,17 +24,27 @@ export interface BlindSpot {
   readonly advice: string;
 }
 
-/** Returns what a validator demands beyond the topic's definition, whose versions have the given types. */
-export function blindSpots(shape: Shape, types: readonly AvroType[]): BlindSpot[] {
+/**
+ * Returns what a validator demands beyond the topic's definition, whose versions have the given types.
+ * @param events The members of unions that are checked as plain objects, with the types that they have there.
+ */
+export function blindSpots(
+  shape: Shape,
+  types: readonly AvroType[],
+  events: ReadonlyMap<Shape, readonly AvroType[]>,
+): BlindSpot[] {
   const found = new Map(Object.keys(TEXTS).map((kind) => [kind as BlindSpot["kind"], new Set<string>()]));
   const seen = new Set<Shape>();
   const places = [{ shapes: [shape], types, path: "" }];
   for (const place of places) {
     const { path } = place;
-    const members = alternativesOf({ kind: "union", members: place.shapes });
+    const all = alternativesOf({ kind: "union", members: place.shapes });
+    const separate = all.length > 1 ? all.filter((member) => events.has(member)) : [];
+    places.push(...separate.map((event) => ({ shapes: [event], types: events.get(event) ?? [], path })));
+    const members = all.filter((member) => !separate.includes(member));
     const branches = place.types.flatMap(branchesOf);
     if (members.some((member) => "values" in member && member.values !== undefined)) found.get("values")?.add(path);
-    if (branches.some(isOpaque) && members.length > 0) found.get("opaque")?.add(path);
+    if (branches.some(isOpaque) && members.length > 0 && separate.length === 0) found.get("opaque")?.add(path);
     if (members.some((member) => /date|bigint|bytes/.test(member.kind) || ("first" in member && member.first)))
       found.get("forms")?.add(path);
     if (members.every((member) => seen.has(member))) continue;

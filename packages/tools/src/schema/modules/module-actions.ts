@@ -5,9 +5,11 @@ import { printable } from "../../printable.ts";
 import { formatJson } from "../../terminal/json.ts";
 import { registerChange } from "../cluster/change.ts";
 import type { SchemaOptions } from "../schema-options.ts";
+import type { Finding } from "../schema-rules.ts";
 import { type Admission, admitConsumer, admitProducer, changeOf, SPACES_REMOVED } from "./admission.ts";
 import { type BlindSpot, blindSpotLine, blindSpots } from "./blind-spots.ts";
 import type { DefinedTopic } from "./defined-topics.ts";
+import { checkedEvents } from "./event-changes.ts";
 
 /** The result for a definition, as `--json` prints it. */
 interface Result {
@@ -18,6 +20,7 @@ interface Result {
   readonly strategy: string | undefined;
   readonly acceptsProducers: boolean;
   readonly acceptsConsumers: boolean;
+  readonly wrongValues: readonly Finding[];
   readonly unchecked: readonly BlindSpot[];
   readonly report: readonly string[];
 }
@@ -71,9 +74,11 @@ async function resultOf(defined: DefinedTopic): Promise<Result> {
   const producers = await admitProducer(defined, offers);
   const consumers = await admitConsumer(defined, offers, strategy);
   const harm = /^(BACKWARD|ALWAYS_COMPATIBLE)/.test(strategy ?? "") ? undefined : offers.producer.forReaders;
-  const compatible = producers.isAccepted && consumers.isAccepted && harm === undefined;
+  const { wrongValues = [] } = producers;
+  const compatible = producers.isAccepted && consumers.isAccepted && harm === undefined && wrongValues.length === 0;
   const types = [versions.at(-1), producers.definition ?? own].flatMap(jsonTypesOf);
-  const unchecked = offers.shape === undefined ? [] : blindSpots(offers.shape, types);
+  const unchecked =
+    offers.shape === undefined ? [] : blindSpots(offers.shape, types, checkedEvents(offers.shape, versions));
   const verdict = `${labelOf(defined)} is ${compatible ? "compatible" : "incompatible"} with ${topic}`;
   return {
     topic,
@@ -81,8 +86,9 @@ async function resultOf(defined: DefinedTopic): Promise<Result> {
     export: defined.exportName,
     compatible,
     strategy,
-    acceptsProducers: producers.isAccepted,
+    acceptsProducers: connects(producers),
     acceptsConsumers: consumers.isAccepted,
+    wrongValues,
     unchecked,
     report: [
       `${verdict}${strategy ? ` (strategy ${strategy})` : ""}.`,
@@ -101,8 +107,13 @@ function labelOf({ exportName, path }: DefinedTopic): string {
   return exportName === "default" ? path : `${exportName} in ${path}`;
 }
 
-function admissionLines(clients: string, { isAccepted, lines: [sentence, ...details] }: Admission): string[] {
-  const head = `  ${clients} ${isAccepted ? "can" : "cannot"} connect. ${sentence}`.trimEnd();
+function connects({ isAccepted, connectsAnyway = false }: Admission): boolean {
+  return isAccepted || connectsAnyway;
+}
+
+function admissionLines(clients: string, admission: Admission): string[] {
+  const [sentence, ...details] = admission.lines;
+  const head = `  ${clients} ${connects(admission) ? "can" : "cannot"} connect. ${sentence}`.trimEnd();
   return [head, ...details.filter((line) => line !== "").map((line) => `    ${line}`)];
 }
 
