@@ -81,7 +81,7 @@ async function withEvents(change: Change, admission: Admission, shape: Shape): P
   const { isCompatible, lines: details, properties, isRecorded } = await eventChanges(change, shape);
   if (!isCompatible) {
     return {
-      ...rejected("The strategy does not allow their events.", ...details),
+      ...rejected("The strategy rejects an event.", ...details),
       connectsAnyway: admission.isAccepted,
     };
   }
