@@ -7,14 +7,14 @@ import { readLogs, readTopic, sumOf } from "@pulsewire/workbench/topics/contents
 import { cursorOf, entriesIn, entriesOf, ledgerSizes, openRuns } from "@pulsewire/workbench/topics/positions";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { contains } from "../policies/policy-values.ts";
+import { contains, lacksPolicies } from "../policies/policy-values.ts";
 import { printedCommand } from "../target/printed-command.ts";
 import { shortReason } from "../target/remedies.ts";
 import { shownTopic } from "../terminal/shown-topic.ts";
 import { answerIn } from "./answer.ts";
 import { ownPolicy } from "./cluster-view.ts";
 import { withMark } from "./marks.ts";
-import { byTopic, isMarking, type PlannedCluster, type Step, type TopicStep } from "./steps.ts";
+import { byTopic, ENABLE_POLICIES, isMarking, type PlannedCluster, type Step, type TopicStep } from "./steps.ts";
 
 /** Time limit of a request for all partitions of a topic, in ms. */
 const PARTITIONS_MS = 300_000;
@@ -156,6 +156,7 @@ async function setPolicy(
   clock: Clock,
 ): Promise<void> {
   await admin.topics.setPolicy(topic, policy, value as never).catch((error: unknown) => {
+    if (lacksPolicies(error)) throw new UsageError(`The cluster has no policies for single topics. ${ENABLE_POLICIES}`);
     if (!(error instanceof AdminError && error.status === 412 && policy === "retention")) throw error;
     const remedy =
       "A retention must exceed the backlog quota of the topic or its namespace. Raise it, use -1 for no limit, or lower the quota";

@@ -46,11 +46,6 @@ export class ClusterView {
     return this.#once(["namespace", namespace], () => missingPartOf(this.#cluster, namespace));
   }
 
-  /** Resolves with the value that a topic has itself in this cluster. Rejects if the brokers have no such policies. */
-  local(topic: string, policy: Policy | Inheritable): Promise<unknown> {
-    return this.#once(["local", topic, policy], () => ownPolicy(this.#cluster.admin, topic, policy));
-  }
-
   /** Resolves with the value that a topic obeys, or will obey once it exists. It is `null` if the cluster does not tell. */
   async inEffect(topic: string, policy: Policy | Inheritable): Promise<InEffect> {
     const { admin } = this.#cluster;
@@ -79,10 +74,20 @@ export class ClusterView {
       const value = await read(admin, namespaceOwner(namespace), policy);
       if (isSet(policy, value)) return value;
       const [setting, parse] = SETTINGS[policy];
-      const text = (await this.#once(["settings"], () => ifExists(admin.brokers.runtimeConfiguration())))?.[setting];
+      const text = await this.#setting(setting);
       return text === undefined ? undefined : parse(String(text));
     };
     return this.#once(["inherited", namespace, policy], () => ifAllowed(find()));
+  }
+
+  /** Resolves with whether the brokers' settings show that they lack topic policies. Their reads need not fail then. */
+  async lacksSystemTopics(): Promise<boolean> {
+    return String(await this.#setting("systemTopicEnabled")) === "false";
+  }
+
+  async #setting(name: string): Promise<unknown> {
+    const { brokers } = this.#cluster.admin;
+    return (await this.#once(["settings"], () => ifAllowed(ifExists(brokers.runtimeConfiguration()))))?.[name];
   }
 
   #once<T>(question: readonly string[], ask: () => Promise<T>): Promise<T> {

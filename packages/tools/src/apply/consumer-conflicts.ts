@@ -1,5 +1,5 @@
 /** Finds why the consumer of a subscription could not connect after a plan, or would lose its failed messages. */
-import { negativeAckDelayMs, ordersKeys, type ResolvedConsumerOptions } from "@pulsewire/client/resolvers";
+import { negativeAckDelayMs, type ResolvedConsumerOptions, waitsInRetryTopic } from "@pulsewire/client/resolvers";
 import { isReservedSubscription } from "@pulsewire/protocol/reserved-names";
 import { formatDuration } from "@pulsewire/runtime/units";
 import type { WantedConsumer, WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
@@ -54,9 +54,8 @@ const checkSchema: Check = async ({ schemas }, topic, { options }) => {
 };
 
 const checkDelays: Check = async ({ view }, { name, policies }, { options }) => {
-  const { subscription, deadLetterPolicy, retryPolicy } = options;
-  const waitsInRetryTopic = retryPolicy !== undefined && !ordersKeys({ way: "run", orderedByKey: undefined }, options);
-  if (deadLetterPolicy === undefined || waitsInRetryTopic) return undefined;
+  const { subscription, deadLetterPolicy } = options;
+  if (deadLetterPolicy === undefined || waitsInRetryTopic(options)) return undefined;
   const ttlMs = Number(policies.messageTTL ?? (await view.inEffect(name, "messageTTL")).value) * 1000;
   if (ttlMs === 0) return undefined;
   const sumMs = delaysOf(options, deadLetterPolicy.maxRedeliverCount);

@@ -7,11 +7,19 @@ import { storedBytesOf } from "@pulsewire/workbench/topics/contents";
 import { policyLoss } from "@pulsewire/workbench/topics/loss";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { contains, lacksPolicies } from "../policies/policy-values.ts";
+import { ownPolicy } from "./cluster-view.ts";
 import type { Planning } from "./planning.ts";
 import { riskOfPolicy } from "./policy-risks.ts";
-import { type InEffect, joined, type Plan, type Policy, type Remark, type Risky } from "./steps.ts";
-
-const ENABLE_POLICIES = "Set topicLevelPoliciesEnabled and systemTopicEnabled to true in the brokers";
+import {
+  ENABLE_POLICIES,
+  type InEffect,
+  joined,
+  type Plan,
+  type Policy,
+  type Remark,
+  type Risky,
+  type Step,
+} from "./steps.ts";
 
 /** The policies that would delete letters before anyone has looked at them. */
 const EXPIRIES = ["messageTTL", "subscriptionExpirationTime"] as const;
@@ -23,13 +31,13 @@ export async function policyPlan(planning: Planning, wanted: WantedTopic): Promi
 /** Plans the declared policies, and those that keep an idle topic. */
 async function declaredPlan(planning: Planning, wanted: WantedTopic): Promise<Partial<Plan>> {
   const { name: topic, origin, policies, idlePolicies } = wanted;
-  const { view } = planning;
+  const { admin, view } = planning;
   const state = await view.contents(topic);
   const isIdle =
     state === undefined ||
     state.missing.length > 0 ||
     state.parts.some(({ stats }) => subscriptionsIn(stats).size === 0);
-  const steps: Plan["steps"][number][] = [];
+  const steps: Step[] = [];
   try {
     // The retention comes first. If it fails, a TTL would delete the messages that it is meant to keep.
     const first = policies.retention && { retention: policies.retention };
@@ -37,7 +45,7 @@ async function declaredPlan(planning: Planning, wanted: WantedTopic): Promise<Pa
       const policy = name as Policy;
       const isDeclared = policy in policies;
       // A missing topic has no policy, but the answer can show that the brokers have none at all.
-      const own = await view.local(topic, policy).catch((error: unknown) => {
+      const own = await ownPolicy(admin, topic, policy).catch((error: unknown) => {
         if (state !== undefined || lacksPolicies(error)) throw error;
       });
       if (state !== undefined && contains(own, isDeclared ? value : { deleteWhileInactive: false })) continue;
@@ -45,7 +53,7 @@ async function declaredPlan(planning: Planning, wanted: WantedTopic): Promise<Pa
       const effect = inEffect && { inEffect, ...(await riskOf(planning, topic, policy, value, inEffect)) };
       steps.push({ topic, action: "set-policy", policy, value, isDeclared, ...effect });
     }
-    return { steps };
+    if (steps.length === 0 || !(await view.lacksSystemTopics())) return { steps };
   } catch (error) {
     if (!lacksPolicies(error)) throw error;
   }
@@ -98,6 +106,7 @@ async function letterPlan(planning: Planning, wanted: WantedTopic): Promise<Part
 
 /** Pulsar 2.10 and 3.0 lack the route of `subscriptionExpirationTime`. Only a topic that exists can show that. */
 async function canSet({ admin, view }: Planning, { name }: WantedTopic, policy: Policy): Promise<boolean> {
+  if (await view.lacksSystemTopics()) return false;
   try {
     const hasRoute = await exists(admin.request("GET", `${adminPath(name)}/${policy}`));
     return hasRoute || (await view.contents(name)) === undefined;

@@ -26,6 +26,8 @@ export function plannedCluster(target: Target, runtime: ServerRuntime, rules: Sc
   return { target, admin, registry: registryOf(target, runtime), rules, clock: runtime.clock };
 }
 
+export const ENABLE_POLICIES = "Set topicLevelPoliciesEnabled and systemTopicEnabled to true in the brokers";
+
 export type Policy = keyof TopicSetupPolicies | "subscriptionExpirationTime";
 
 /** The value of a policy that a topic obeys. */

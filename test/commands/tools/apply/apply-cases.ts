@@ -262,6 +262,27 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     expect(await applied(1, site(), module)).toMatch(/! set retention.*\n.*525600.*, global/);
   });
 
+  it("records the events of a union that a producer has registered, and then checks each event", async () => {
+    const namespace = await existingNamespace();
+    const withPaid = (fields) =>
+      write(
+        namespace,
+        `export const events = defineTopic(NS + "/events", { setup: {}, schema: jsonSchema(z.discriminatedUnion("type", [
+          z.object({ type: z.literal("placed"), id: z.string() }), z.object({ type: z.literal("paid"), ${fields} }),
+        ])) });
+        export const books = defineSubscription({ topic: events, subscription: "books", deadLetterPolicy: { maxRedeliverCount: 1 } });`,
+      );
+    const first = withPaid("iban: z.string()");
+    const { events } = await import(pathToFileURL(first).href);
+    await site().admin.topics.create(events.name);
+    const schema = new TextDecoder().decode(events.schema.info.schema);
+    await site().admin.schemas.upload(events.name, { type: "JSON", schema, properties: {} });
+    expect(await applied(0, site(), first)).toContain("records the events");
+    await applied(0, site(), first, "--check");
+    await applied(0, site(), withPaid("iban: z.string(), note: z.string().optional()"), "--dry-run");
+    expect(await applied(1, site(), withPaid("iban: z.string(), id: z.string()"), "--dry-run")).toMatch(/"paid".*id/s);
+  });
+
   it("takes three packages that share two topics through a rename, a removal and a schema change", () =>
     expectLifeCycle(site(), write));
 

@@ -7,7 +7,7 @@ import type { ResolvedConsumerOptions } from "../options/consumer-options.ts";
 import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../options/reconsume-options.ts";
 import { ackTimeoutMsOf, negativeAckDelayMs } from "../options/redelivery-backoff.ts";
 import type { FailureAction, FailureDecision } from "../options/run-options.ts";
-import { isShared } from "../options/subscription-type.ts";
+import { isShared, waitsInRetryTopic } from "../options/subscription-type.ts";
 import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { Way, Work } from "./way-in.ts";
 
@@ -69,12 +69,9 @@ export function isFinalFor(message: ReceivedMessage, error: unknown): boolean {
  * Returns whether the messages of a key finish in order. By default they do where the type of the subscription promises
  * that, unless failed messages leave their place for the retry topic.
  */
-export function ordersKeys(
-  { way, orderedByKey }: Pick<Work, "way" | "orderedByKey">,
-  { type, retryPolicy }: ResolvedConsumerOptions,
-): boolean {
+export function ordersKeys({ way, orderedByKey }: Work, options: ResolvedConsumerOptions): boolean {
   if (orderedByKey !== undefined) return orderedByKey;
-  return isShared(type) ? type === "Key_Shared" : !(WAYS[way].usesRetryTopic && retryPolicy !== undefined);
+  return options.type !== "Shared" && !(WAYS[way].usesRetryTopic && waitsInRetryTopic(options));
 }
 
 /** Returns whether failed messages wait in their workers for the next attempt. */

@@ -12,3 +12,11 @@ export type SubscriptionType = "Exclusive" | "Shared" | "Failover" | "Key_Shared
 export function isShared(type: SubscriptionType): boolean {
   return type === "Shared" || type === "Key_Shared";
 }
+
+/** Returns whether `run` moves a failed message to the retry topic by default. On Key_Shared, it keeps its key's order. */
+export function waitsInRetryTopic(options: {
+  readonly type: SubscriptionType;
+  readonly retryPolicy: unknown;
+}): boolean {
+  return options.retryPolicy !== undefined && options.type !== "Key_Shared";
+}
