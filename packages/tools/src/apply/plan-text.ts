@@ -1,6 +1,5 @@
 import { counted, formatBytes } from "@pulsewire/runtime/units";
 import { printable } from "../printable.ts";
-import { textBeforeRevision } from "../schema/modules/revisions.ts";
 import type { Colors } from "../terminal/colors.ts";
 import { shownTopic } from "../terminal/shown-topic.ts";
 import {
@@ -50,7 +49,7 @@ export function stepText(step: Step): string {
         ? `keep the topic while it has no subscription (${step.policy} with deleteWhileInactive: false)`
         : `set ${step.policy} to 0, so that no letter expires`;
     case "register-schema":
-      if (isRevision(step)) return "register a version of the JSON schema that records the events of its union";
+      if (step.isCopy) return "register a version of the JSON schema that records the events of its union";
       return `register ${step.isFirst ? "the" : "a new version of the"} ${step.schema.type} schema`;
     case "create-subscription": {
       const { name, initialPosition } = step.subscription;
@@ -68,13 +67,9 @@ export function differenceLines({ steps, conflicts }: Plan): string[] {
   return [
     ...conflicts.flatMap(({ message, details }) => [firstSentence(message), ...indented(details)]),
     ...steps
-      .filter((step) => step.action === "set-policy" || (step.action === "register-schema" && !isRevision(step)))
+      .filter((step) => step.action === "set-policy" || (step.action === "register-schema" && !step.isCopy))
       .flatMap((step) => [`It would ${stepText(step)}.`, ...indented(factsOf(step))]),
   ];
-}
-
-function isRevision({ schema }: Step & { readonly action: "register-schema" }): boolean {
-  return textBeforeRevision(schema) !== undefined;
 }
 
 export function firstSentence(message: string): string {

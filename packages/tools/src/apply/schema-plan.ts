@@ -13,6 +13,7 @@ import {
   type Subject,
 } from "../schema/modules/admission.ts";
 import type { Offers } from "../schema/modules/module-host.ts";
+import { textBeforeRevision } from "../schema/modules/revisions.ts";
 import { printedCommand } from "../target/printed-command.ts";
 import { answerIn } from "./answer.ts";
 import type { ClusterView } from "./cluster-view.ts";
@@ -139,7 +140,9 @@ export class SchemaPlan {
     if (version !== undefined || (isAccepted && schema === undefined)) return {};
     if (hasSpaces) throw new UsageError(`${origin}: ${SPACES_REMOVED}`);
     if (schema !== undefined) {
-      return { step: { topic, action: "register-schema", schema, isFirst, details: shown(lines.slice(1)) } };
+      const original = textBeforeRevision(schema);
+      const copy = subject.versions.some((own) => own.schema === original) && { isCopy: true as const };
+      return { step: { topic, action: "register-schema", schema, isFirst, ...copy, details: shown(lines.slice(1)) } };
     }
     const strategy = printedCommand(
       this.#cluster.target,

@@ -81,6 +81,8 @@ export type TopicStep = { readonly topic: string } & Partial<Risky> &
         readonly action: "register-schema";
         readonly schema: Definition;
         readonly isFirst: boolean;
+        /** Set for a copy of a version that only records the events of a union. */
+        readonly isCopy?: true;
         /** Lines that name the fields which old or new readers cannot read. */
         readonly details?: readonly string[];
       }

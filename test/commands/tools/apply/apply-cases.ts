@@ -276,7 +276,7 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     const { events } = await import(pathToFileURL(first).href);
     await site().admin.topics.create(events.name);
     const schema = new TextDecoder().decode(events.schema.info.schema);
-    await site().admin.schemas.upload(events.name, { type: "JSON", schema, properties: {} });
+    await site().admin.schemas.post(events.name, { type: "JSON", schema, properties: {} });
     expect(await applied(0, site(), first)).toContain("records the events");
     await applied(0, site(), first, "--check");
     await applied(0, site(), withPaid("iban: z.string(), note: z.string().optional()"), "--dry-run");
