@@ -1,7 +1,10 @@
 // Runs `pulsewire apply` on real brokers, one at a time. Only they lose policies, fence simultaneous steps, and delete
 // inactive topics by default.
-import { tokenFileAuthentication } from "@pulsewire/client";
+
+import { pathToFileURL } from "node:url";
+import { FinalError, PulsarClient, tokenFileAuthentication } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
+import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import {
   expectLetters,
   expectQuotaRemedy,
@@ -98,5 +101,29 @@ describe("locked-down 4.2.4", () => {
     expect(await applied(1, deployer, write("absent/eu", SERVICE))).toMatch(
       /pulsewire admin --.+ tenants create absent/,
     );
+  });
+
+  it("returns a dead letter to its subscription, with only what apply has created", async () => {
+    const { admin } = cluster();
+    await admin.tenants.create("mail", { adminRoles: ["deployer"], allowedClusters: ["standalone"] });
+    const namespace = newNamespace("mail");
+    const module = write(namespace, SERVICE.replace("retryEnable: true,", ""));
+    await applied(0, await as("deployer"), module);
+    await admin.namespaces.grant(namespace, "service", ["produce", "consume"]);
+    const { flags, clientOptions } = await as("service");
+    const { orders, billing } = await import(pathToFileURL(module).href);
+    await using client = new PulsarClient(clientOptions);
+    const seen = [];
+    const consumer = await client.subscribe(billing);
+    void consumer.run(({ value }) => {
+      if (seen.push(value.id) === 1) throw new FinalError("no");
+    });
+    await client.send(orders, { id: 7 });
+    const letters = async () => (await admin.topics.stats(`${orders.name}-billing-DLQ`)).msgInCounter;
+    await expect.poll(letters, { timeout: 20_000 }).toBe(1);
+    const returned = await runCli("dead-letters", orders.name, "billing", "--redrive", "--yes", ...flags);
+    expect(returned).toEqual([0, expect.stringContaining("Sent back 1 of 1")]);
+    await expect.poll(() => seen, { timeout: 20_000 }).toEqual([7, 7]);
+    expect((await admin.topics.partitionedStats(orders.name)).msgInCounter).toBe(1);
   });
 });
