@@ -20,7 +20,7 @@ it("rejects a delay that reaches the TTL of the message's own definition", async
         code: "InvalidMessage",
         message: expect.stringContaining("60 s"),
       });
-      await t.client.send(unlimited, "b", options);
+      await t.client.send("deliverAt" in options ? unlimited : withTtl(-1), "b", options);
     }
     for (const options of [{}, { deliverAfterMs: 59_999 }, { deliverAt: t.time.now() + 59_000 }]) await send(options);
   }

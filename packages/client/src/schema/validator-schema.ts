@@ -59,7 +59,7 @@ export function validatorSchema(validator: StandardValidator, options: Validator
   const name = options.name ?? title ?? "Value";
   const takesBytes = hasBytesIn(early);
   const events = isDerived ? eventsIn(stored ?? early).filter(({ isAlone }) => !isAlone) : [];
-  const recorded = eventProperties(events.map(recordedEvent));
+  const recorded = eventProperties(events, recordedEvent);
   // Effect describes bytes as a string. Without the property, other validators would take their base64 for text.
   const properties =
     takesBytes && stored !== undefined && !hasBytesIn(described)

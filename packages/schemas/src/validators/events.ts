@@ -68,9 +68,14 @@ export function recordedEvent({ path, tags, shape }: UnionEvent): RecordedEvent 
 }
 
 /** Returns the properties that record events. They are empty if there are no events, or too many. */
-export function eventProperties(events: readonly RecordedEvent[]): Record<string, string> {
-  const text = JSON.stringify(events);
-  return events.length > 0 && text.length <= PROPERTY_LENGTH_MAX ? { [EVENTS_PROPERTY]: text } : {};
+export function eventProperties<T>(events: readonly T[], record: (event: T) => RecordedEvent): Record<string, string> {
+  let text = "";
+  // Each event of a recursive union contains all others, so this stops at the limit.
+  for (const event of events) {
+    text += `,${JSON.stringify(record(event))}`;
+    if (text.length >= PROPERTY_LENGTH_MAX) return {};
+  }
+  return text === "" ? {} : { [EVENTS_PROPERTY]: `[${text.slice(1)}]` };
 }
 
 /** Returns the values of the fields that are literals or enums. */

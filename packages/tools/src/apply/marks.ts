@@ -50,12 +50,12 @@ export async function leftoversOf(planning: Planning, { name: topic }: WantedTop
     if (marked === undefined || isDefined(topic, subscription)) return [];
     const named = marked[RETRY_TOPIC];
     const retry = (named === undefined ? retryTopicOf(topic, subscription) : parseTopic(named))?.name;
-    const isLeftThere =
-      retry !== undefined && !isDefined(retry, subscription) && (await subscriptionsAt(retry)).has(subscription);
-    const command = [topic, ...(isLeftThere ? [retry] : [])]
+    const isOwn = retry !== undefined && !isDefined(retry, subscription);
+    const retrying = (isOwn && (await subscriptionsAt(retry)).get(subscription)) || [];
+    const command = [topic, ...(isOwn && retrying.length > 0 ? [retry] : [])]
       .map((name) => printedCommand(target, "admin topics unsubscribe", [shownTopic(name)], { subscription }))
       .join(" && ");
-    const backlog = sumOf(parts, ({ msgBacklog }) => msgBacklog);
+    const backlog = sumOf([...parts, ...retrying], ({ msgBacklog }) => msgBacklog);
     return [{ topic, subscription, owner: marked[OWNER] as string, backlog, command }];
   });
   return found.flat();

@@ -8,12 +8,12 @@ import { leftoversOf } from "./marks.ts";
 import { differenceLines } from "./plan-text.ts";
 import type { Planning } from "./planning.ts";
 import { policyPlan } from "./policy-plan.ts";
-import { ownersAdvice, topicOfReference, wantedByOwner } from "./references.ts";
+import { ownersAdvice, wantedByOwner } from "./references.ts";
 import { SchemaPlan } from "./schema-plan.ts";
 import { joined, type Plan, type PlannedCluster, type Step } from "./steps.ts";
 import { subscriptionSteps } from "./subscription-plan.ts";
 import { topicConflict } from "./topic-conflict.ts";
-import type { Reference, Wanted } from "./wanted-modules.ts";
+import { fullNameOf, type Reference, type Wanted } from "./wanted-modules.ts";
 
 /**
  * Reads a cluster, and resolves with what it lacks. Writes and prints nothing. Rejects with a `UsageError` or a
@@ -33,7 +33,9 @@ export async function planOf(wanted: Wanted, cluster: PlannedCluster, onTopic?: 
     return plan;
   });
   // Several modules can import the same definition.
-  const references = new Map(wanted.references.map((own) => [JSON.stringify([topicOfReference(own), own.file]), own]));
+  const references = new Map(
+    wanted.references.map((own) => [JSON.stringify([fullNameOf(own.definition), own.file]), own]),
+  );
   const notes = await each(references.values(), (reference) =>
     referencePlan(reference, view, (topic) => topicPlan(planningFor({ ...wanted, topics: [topic] }), topic)),
   );
@@ -72,7 +74,7 @@ async function referencePlan(
   view: ClusterView,
   planOfOwner: (topic: WantedTopic) => Promise<Plan>,
 ): Promise<Partial<Plan>> {
-  const topic = topicOfReference(reference);
+  const topic = fullNameOf(reference.definition);
   const warning = (problem: string, details: readonly string[]): Partial<Plan> => {
     const origin = `${reference.exportName} in ${reference.module}`;
     return {

@@ -1,15 +1,9 @@
-/** Describes the definitions with a `setup` that belong to other packages. */
-import { parseTopic } from "@pulsewire/client/resolvers";
 import { type WantedTopic, wantedTopics } from "@pulsewire/workbench/definitions/wanted-topics";
 import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
-import type { Reference, Wanted } from "./wanted-modules.ts";
-
-export function topicOfReference({ definition }: Reference): string {
-  return parseTopic(definition.name).toString();
-}
+import { fullNameOf, type Reference, type Wanted } from "./wanted-modules.ts";
 
 export function referenceTo({ references }: Wanted, topic: string): Reference | undefined {
-  return references.find((reference) => topicOfReference(reference) === topic);
+  return references.find((reference) => fullNameOf(reference.definition) === topic);
 }
 
 /** Returns what the owner of a reference wants. Throws a `UsageError` if its `setup` is invalid. */

@@ -128,7 +128,7 @@ export interface Leftover {
   readonly topic: string;
   readonly subscription: string;
   readonly owner: string;
-  /** The number of unacknowledged entries. */
+  /** The number of unacknowledged entries, including those in its retry topic. */
   readonly backlog: number;
   /** The command that deletes it, also on its retry topic. */
   readonly command: string;

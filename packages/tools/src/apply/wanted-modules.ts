@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { TopicDefinition } from "@pulsewire/client";
+import { parseTopic } from "@pulsewire/client/resolvers";
 import type { Clock } from "@pulsewire/runtime";
 import { type DefinitionSource, type WantedTopic, wantedTopics } from "@pulsewire/workbench/definitions/wanted-topics";
 import { modulePaths } from "../schema/modules/module-arguments.ts";
@@ -62,6 +63,7 @@ export async function loadWanted(
   try {
     const sources: DefinitionSource[] = [];
     const references: Reference[] = [];
+    const owned = new Set<string>();
     const homes = new Map<unknown, { readonly module: TopicModule; readonly index: number }>();
     for (const path of paths) {
       const module = new TopicModule(path, clock, variables);
@@ -76,15 +78,20 @@ export async function loadWanted(
       }
       for (const [index, [exportName, copy]] of topics.entries()) {
         const file = files[index];
-        if (copy.setup === undefined || (file !== undefined && packages.has(packageOf(file)))) continue;
+        if (copy.setup === undefined) continue;
+        if (file !== undefined && packages.has(packageOf(file))) {
+          owned.add(fullNameOf(copy));
+          continue;
+        }
         references.push({ definition: { ...copy }, module: path, exportName, file });
         // The subscriptions refer to this object.
         if (!ownsAll) Reflect.deleteProperty(copy, "setup");
       }
       sources.push({ module: path, exports });
     }
+    const foreign = references.map(({ definition }) => fullNameOf(definition)).filter((name) => !owned.has(name));
     return {
-      topics: wantedTopics(sources),
+      topics: wantedTopics(sources, new Set(ownsAll ? [] : foreign)),
       references: ownsAll ? [] : references,
       marks: ownsAll ? new Map() : marksOf(paths, owner),
       owningFiles: [...new Set([...names, ...references.flatMap(({ file }) => file ?? [])])],
@@ -98,6 +105,10 @@ export async function loadWanted(
     await dispose();
     throw error;
   }
+}
+
+export function fullNameOf({ name }: TopicDefinition): string {
+  return parseTopic(name).toString();
 }
 
 /** Returns the path of a module from the current folder, or `undefined` for code without a file. */

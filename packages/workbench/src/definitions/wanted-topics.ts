@@ -85,11 +85,15 @@ const KEPT: TopicSetupPolicies = {
  * Throws a `UsageError` that names the module and the export, for a bad definition, for two that disagree, and for a
  * module without any.
  *
+ * @param foreign The full names of topics that belong to others. Letters that go there do not make them owned.
  * @example
  * wantedTopics([{ module: "src/topics.ts", exports: await import("./topics.ts") }]);
  */
-export function wantedTopics(sources: readonly DefinitionSource[]): WantedTopic[] {
-  const drafts = new Drafts();
+export function wantedTopics(
+  sources: readonly DefinitionSource[],
+  foreign: ReadonlySet<string> = new Set(),
+): WantedTopic[] {
+  const drafts = new Drafts(foreign);
   for (const source of sources) {
     requireDefinitions(source);
     const { topics, subscriptions } = definitionsIn(source.exports);
@@ -146,6 +150,11 @@ interface Draft {
 /** Joins the definitions of each topic. A fact that a definition omits agrees with every other definition. */
 class Drafts {
   readonly #drafts = new Map<string, Draft>();
+  readonly #foreign: ReadonlySet<string>;
+
+  constructor(foreign: ReadonlySet<string>) {
+    this.#foreign = foreign;
+  }
 
   addTopic(definition: TopicDefinition, origin: string): void {
     const { setup } = definition;
@@ -224,10 +233,11 @@ class Drafts {
     origin: string,
     subscription: WantedSubscription | undefined,
   ): void {
-    const draft = this.#draftOf(managedName(name, subscription?.name), origin, name !== source);
+    const owns = name !== source && !this.#foreign.has(name);
+    const draft = this.#draftOf(managedName(name, subscription?.name), origin, owns);
     if (name === source) return;
-    draft.letters ??= { kind, sources: [] };
-    if (!draft.letters.sources.includes(source)) draft.letters.sources.push(source);
+    if (owns) draft.letters ??= { kind, sources: [] };
+    if (draft.letters?.sources.includes(source) === false) draft.letters.sources.push(source);
     // A definition of the same subscription comes first.
     if (subscription !== undefined && !draft.subscriptions.has(subscription.name)) {
       draft.subscriptions.set(subscription.name, subscription);
@@ -244,7 +254,8 @@ class Drafts {
     const { name } = subscription;
     const topic = retryTopicOf(source, name);
     if (topic === undefined || !options.returnTopics?.has(topic.name)) return;
-    const { subscriptions } = Object.assign(this.#draftOf(topic.name, origin, true), { isReturnTopic: true });
+    const owns = !this.#foreign.has(topic.name);
+    const { subscriptions } = Object.assign(this.#draftOf(topic.name, origin, owns), { isReturnTopic: owns });
     if (!subscriptions.has(name)) subscriptions.set(name, { ...subscription, initialPosition: "Earliest" });
   }
 

@@ -61,6 +61,28 @@ it("uses a setup if the top-level code of the named package has created it", asy
   expect((await planned(0, index, theirs)).conflicts).toEqual([]);
 });
 
+it("only subscribes to another package's topic that stores its letters", async () => {
+  const namespace = newNamespace();
+  await t.admin.namespaces.create(namespace);
+  await t.admin.namespaces.setPolicy(namespace, "messageTTL", 3600);
+  const theirs = write(namespace, `export const errors = ${topic("errors")};`, "lib/topics.mjs");
+  const own = write(
+    namespace,
+    `import { errors } from "../lib/topics.mjs";
+    export default defineSubscription({
+      topic: defineTopic(NS + "/t", { schema: stringSchema(), setup: {} }), subscription: "s",
+      deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic: errors },
+    });`,
+    "app/topics.mjs",
+  );
+  expect(local((await planned(1, own)).conflicts)).toEqual(["errors"]);
+  await applied(0, site, theirs);
+  const actions = async (...modules) =>
+    (await planned(0, ...modules)).steps.flatMap((step) => (step.topic.endsWith("/errors") ? step.action : []));
+  expect(await actions(own)).toEqual(["create-subscription"]);
+  expect(await actions(own, theirs)).toEqual(["set-policy", "register-schema", "create-subscription"]);
+});
+
 it("marks with the owner, the package or nothing, and takes a mark without a difference", async () => {
   const namespace = newNamespace();
   const code = `export default defineSubscription({ topic: ${topic("t")}, subscription: "s" });`;

@@ -174,6 +174,7 @@ describe("marks", () => {
     });
     await s.apply({ books: [subscribed("orders", "books")] });
     for (const partition of [0, 2, 2]) await s.t.client.send(`orders-partition-${partition}`, "a");
+    await s.t.client.send("again", "retry");
     const { leftovers } = await s.plan({ mail: [defineTopic("orders")], new: [moved] });
     const unsubscribe = (topic, name) =>
       `pulsewire admin --admin-url ${s.t.adminUrl} topics unsubscribe ${topic} --subscription ${name}`;
@@ -181,7 +182,7 @@ describe("marks", () => {
       Object.fromEntries(leftovers.map(({ subscription, backlog, command }) => [subscription, [backlog, command]])),
     ).toEqual({
       "my mail": [3, `${unsubscribe("orders", "'my mail'")} && ${unsubscribe("'orders-my mail-RETRY'", "'my mail'")}`],
-      sms: [3, `${unsubscribe("orders", "sms")} && ${unsubscribe("again", "sms")}`],
+      sms: [4, `${unsubscribe("orders", "sms")} && ${unsubscribe("again", "sms")}`],
       plain: [3, unsubscribe("orders", "plain")],
     });
   });

@@ -151,6 +151,7 @@ describe("dev --topics", () => {
     const own = moduleWith(
       NS,
       `export { a } from "../lib/topics.mjs";
+      if (process.env.PULSEWIRE_URL.endsWith(":0")) throw new Error("no client accepts this URL");
       export const b = defineTopic("port-" + new URL(process.env.PULSEWIRE_ADMIN_URL).port);`,
       "app/topics.mjs",
     );

@@ -3,6 +3,9 @@ import type { ClusterOptions } from "../../cluster/options/cluster-options.ts";
 import { resolveOptions } from "../../cluster/options/resolved-options.ts";
 import { WEBSOCKET_PATH } from "../../listeners/web-listener.ts";
 
+/** Clients reject the port 0, and the default ports can belong to another cluster. */
+const PLACEHOLDER = 1;
+
 type Urls = Pick<Cluster, "serviceUrl" | "adminUrl" | "webSocketUrl">;
 
 /** Returns the variables that `dev` gives its command and its modules. */
@@ -10,12 +13,12 @@ export function variablesOf({ serviceUrl, adminUrl, webSocketUrl }: Urls): Recor
   return { PULSEWIRE_URL: serviceUrl, PULSEWIRE_ADMIN_URL: adminUrl, PULSEWIRE_WEBSOCKET_URL: webSocketUrl };
 }
 
-/** Returns the URLs that a cluster will have, unless it chooses free ports or has several brokers. */
+/** Returns the URLs that a cluster will have, unless it has several brokers. A free port is not known yet. */
 export function configuredUrls({ host, advertisedAddress, port, httpPort }: ClusterOptions): Urls {
   const address = resolveOptions({ host, advertisedAddress } as ClusterOptions).advertisedAddress;
   return {
-    serviceUrl: `pulsar://${address}:${port}`,
-    adminUrl: `http://${address}:${httpPort}`,
-    webSocketUrl: `ws://${address}:${httpPort}${WEBSOCKET_PATH}`,
+    serviceUrl: `pulsar://${address}:${port || PLACEHOLDER}`,
+    adminUrl: `http://${address}:${httpPort || PLACEHOLDER}`,
+    webSocketUrl: `ws://${address}:${httpPort || PLACEHOLDER}${WEBSOCKET_PATH}`,
   };
 }

@@ -56,7 +56,7 @@ export async function eventChanges(change: Change, shape: Shape): Promise<EventC
     }
   }
   const rejected = outcomes.filter(({ isCompatible }) => !isCompatible);
-  const properties = eventProperties(outcomes.map(({ recorded }) => recorded));
+  const properties = eventProperties(outcomes, ({ recorded }) => recorded);
   return {
     isCompatible: rejected.length === 0,
     lines: (rejected.length > 0 ? rejected : outcomes).flatMap(linesOf),
