@@ -6,6 +6,7 @@ import { wantedTopics } from "@pulsewire/workbench/definitions/wanted-topics";
 import { describe, expect, it } from "vitest";
 import * as rules from "../../../../packages/server/src/cli/schema-rules.ts";
 import { carryOut } from "../../../../packages/tools/src/apply/carry-out.ts";
+import { converge } from "../../../../packages/tools/src/apply/converge.ts";
 import { planOf } from "../../../../packages/tools/src/apply/plan.ts";
 import { planLines } from "../../../../packages/tools/src/apply/plan-text.ts";
 import { needsConfirmation, plannedCluster } from "../../../../packages/tools/src/apply/steps.ts";
@@ -142,6 +143,25 @@ describe("the question", () => {
     expect(await s.summary(module)).toEqual([`!${create}`, create, create, mark]);
     expect(await s.text(module)).toContain("Its consumers get 2 entries");
   });
+
+  it.each([
+    ["subscription", "news", (admin) => admin.subscriptions.delete("orders", "news")],
+    ["policy", "deduplicationEnabled", (admin) => admin.topics.removePolicy("orders", "deduplicationEnabled")],
+  ])("does not cover another %s of the topic that only a later plan has", async (_, name, remove) => {
+    await using s = await start();
+    await s.fill("a");
+    const deduplicated = { deduplicationEnabled: true };
+    await s.apply([subscribed(orders({ policies: deduplicated }), "news")]);
+    const topic = orders({ policies: { ...deduplicated, messageTTL: 3600 } });
+    const plan = () => s.plan([subscribed(topic, "mail"), subscribed(topic, "news")]);
+    const risky = ({ steps }) => steps.filter(needsConfirmation).map((step) => step.policy ?? step.subscription.name);
+    const confirmed = await plan();
+    expect(risky(confirmed)).toEqual(["messageTTL", "mail"]);
+    await remove(s.t.admin);
+    const { random } = s.t.clientOptions.runtime;
+    const { end } = await converge(confirmed, { cluster: s.cluster, random, confirmsAll: false, plan });
+    expect([end, risky(await plan())]).toEqual(["unconfirmed", [name]]);
+  });
 });
 
 describe("marks", () => {
@@ -229,6 +249,20 @@ describe("a subscription whose consumers could not work", () => {
     expect(await allowed()).toEqual(["Key_Shared"]);
   });
 
+  it("is a conflict if only its retry topic forbids its type", async () => {
+    await using s = await start({ clock: "virtual" });
+    const allowed = { mail: ["Exclusive", "Failover"], sms: ["Shared"] };
+    const module = [orders({})];
+    for (const [name, types] of Object.entries(allowed)) {
+      await s.t.admin.topics.create(`orders-${name}-RETRY`);
+      await s.t.admin.topics.setPolicy(`orders-${name}-RETRY`, "subscriptionTypesEnabled", types);
+      module.push(subscribed("orders", name, { type: "Shared", retryEnable: true }));
+    }
+    expect((await s.plan(module)).conflicts.map(({ message }) => message)).toEqual([
+      expect.stringMatching(/of mail cannot connect.*orders-mail-RETRY allows only the types Exclusive, Failover/),
+    ]);
+  });
+
   it.each([
     [false, { ...letters(3), negativeAckRedeliveryDelayMs: 199_999 }],
     [true, { ...letters(3), negativeAckRedeliveryDelayMs: 200_000 }],
@@ -272,6 +306,23 @@ describe("letter topics", () => {
     await s.t.admin.topics.setPolicy("orders-a-DLQ", "messageTTL", 55);
     await s.t.admin.topics.removePolicy("orders-a-RETRY", "messageTTL");
     expect(zeroed(await s.plan(module))).toEqual(["orders-a-RETRY messageTTL 3600"]);
+  });
+
+  it("follow the policies of their own namespace", async () => {
+    await using s = await start({ clock: "virtual" });
+    const module = [];
+    for (const [name, ttl] of Object.entries({ forever: 0, hourly: 3600, daily: 86_400 })) {
+      await s.t.admin.namespaces.create(`public/${name}`);
+      await s.t.admin.namespaces.setPolicy(`public/${name}`, "messageTTL", ttl);
+      module.push(subscribed(defineTopic(`public/${name}/orders`, { setup: {} }), "a", letters(1)));
+    }
+    const steps = (await s.plan(module)).steps.filter(({ policy }) => policy === "messageTTL");
+    expect(Object.fromEntries(steps.map(({ topic, inEffect }) => [topic, inEffect.value]))).toEqual({
+      "persistent://public/hourly/orders-a-RETRY": 3600,
+      "persistent://public/hourly/orders-a-DLQ": 3600,
+      "persistent://public/daily/orders-a-RETRY": 86_400,
+      "persistent://public/daily/orders-a-DLQ": 86_400,
+    });
   });
 
   it("get a warning on a cluster without topic policies", async () => {
