@@ -145,6 +145,16 @@ it("accepts new and removed events, and then checks an event that has brought no
   expect((await upload(topic, jsonSchema(event("paid", MORE)))).isAccepted).toBe(false);
 });
 
+it("records one changed event among unchanged ones, although the definition of the union stays the same", async () => {
+  const topic = await newTopic("FORWARD");
+  const required = events({ ...IBAN, total: z.number() });
+  await upload(topic, events(IBAN));
+  expect((await upload(topic, required)).isAccepted).toBe(true);
+  const { isAccepted, lines } = await upload(topic, events({ ...IBAN, total: z.number().nullable() }));
+  expect(isAccepted).toBe(false);
+  expect(lines.join("\n")).toMatch(/event with type "paid".*cannot be read with version 1:\n +total: /s);
+});
+
 it("rejects a renamed discriminator, and tells events apart by two tags or by the event around them", async () => {
   const topic = await newTopic();
   const failed = (code: number, fields = {}) => event("failed", { code: z.literal(code), ...fields });
@@ -159,6 +169,20 @@ it("rejects a renamed discriminator, and tells events apart by two tags or by th
   ]);
   expect((await upload(topic, jsonSchema(renamed))).isAccepted).toBe(false);
 });
+
+it.each(["paid", "refunded", "charged", "none"])(
+  "compares a merged event with each event that it replaces, of which %s lacks a field",
+  async (lacking) => {
+    const topic = await newTopic();
+    const names = ["paid", "refunded", "charged"] as const;
+    const apart = names.map((name) => event(name, name === lacking ? IBAN : MORE));
+    await upload(topic, jsonSchema(z.union([placed, ...apart])));
+    const merged = z.object({ type: z.enum(names), ...MORE });
+    const { isAccepted, lines } = await upload(topic, jsonSchema(z.union([placed, merged])));
+    expect(isAccepted, lines.join("\n")).toBe(lacking === "none");
+    if (!isAccepted) expect(lines.join("\n")).toMatch(/version 0:\n +currency: /);
+  },
+);
 
 it("records the events of an older version, and skips later versions without a record", async () => {
   const topic = await newTopic();
