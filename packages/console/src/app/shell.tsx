@@ -10,6 +10,7 @@ import { useFeatures } from "../views/page.ts";
 import { useSetting } from "../views/settings.ts";
 import { ViewLink } from "../views/view-state.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
+import { Reports } from "./reports.tsx";
 import { applyTheme } from "./theme.ts";
 
 /** The frame around all pages: the menu, the tree of topics, and the page itself. */
@@ -31,25 +32,27 @@ export function Shell(): ReactNode {
           {isMenuOpen ? "Close" : "Menu"}
         </button>
       </header>
-      <aside className="side" aria-label="Menu">
-        <Brand />
-        <Menu />
-        <TopicTree />
-        <Suspense>
-          {widgets.map(({ id, Content }) => (
-            <Content key={id} />
-          ))}
-        </Suspense>
-        <ThemeSwitch />
-      </aside>
-      <main id="main" tabIndex={-1}>
-        <Connection />
-        <ErrorBoundary key={pathname}>
-          <Suspense fallback={<Loading />}>
-            <Outlet />
+      <Reports>
+        <aside className="side" aria-label="Menu">
+          <Brand />
+          <Menu />
+          <TopicTree />
+          <Suspense>
+            {widgets.map(({ id, Content }) => (
+              <Content key={id} />
+            ))}
           </Suspense>
-        </ErrorBoundary>
-      </main>
+          <ThemeSwitch />
+        </aside>
+        <main id="main" tabIndex={-1}>
+          <Connection />
+          <ErrorBoundary key={pathname}>
+            <Suspense fallback={<Loading />}>
+              <Outlet />
+            </Suspense>
+          </ErrorBoundary>
+        </main>
+      </Reports>
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { HealthNotice } from "../topics/health-notice.tsx";
 import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { CheckField } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { useViewState } from "../views/view-state.tsx";
@@ -58,14 +59,9 @@ function Brokers({ map }: { map: BundleMap }): ReactNode {
           <h2>Bundles</h2>
           <span className="soft">A broker serves all topics of a bundle.</span>
           <span className="space" />
-          <label className="check">
-            <input
-              type="checkbox"
-              checked={isUsedOnly !== "used"}
-              onChange={({ target }) => setUsedOnly(target.checked ? "all" : "used")}
-            />
+          <CheckField isChecked={isUsedOnly !== "used"} onChange={(isAll) => setUsedOnly(isAll ? "all" : "used")}>
             Show unused bundles
-          </label>
+          </CheckField>
         </header>
         <DataTable
           label="Bundles"
@@ -122,10 +118,6 @@ interface MoveDialogProps {
 function MoveDialog({ bundle: { namespace, range, owner }, brokers, onClose }: MoveDialogProps): ReactNode {
   const { admin } = useCluster();
   const others = brokers.filter((broker) => broker !== owner);
-  const closing = (action: () => Promise<void>) => async (): Promise<void> => {
-    await action();
-    onClose();
-  };
   return (
     <Dialog title={`Bundle of ${namespace}`} onClose={onClose}>
       <p className="mono">{range}</p>
@@ -134,13 +126,18 @@ function MoveDialog({ bundle: { namespace, range, owner }, brokers, onClose }: M
         {others.map((broker) => (
           <ActionButton
             key={broker}
-            action={closing(() => admin.namespaces.unloadBundle(namespace, range, { destinationBroker: broker }))}
+            onDone={onClose}
+            action={() => admin.namespaces.unloadBundle(namespace, range, { destinationBroker: broker })}
           >
             Move to {broker}
           </ActionButton>
         ))}
-        <ActionButton action={closing(() => admin.namespaces.unloadBundle(namespace, range))}>Unload</ActionButton>
-        <ActionButton action={closing(() => admin.namespaces.splitBundle(namespace, range))}>Split in two</ActionButton>
+        <ActionButton onDone={onClose} action={() => admin.namespaces.unloadBundle(namespace, range)}>
+          Unload
+        </ActionButton>
+        <ActionButton onDone={onClose} action={() => admin.namespaces.splitBundle(namespace, range)}>
+          Split in two
+        </ActionButton>
       </div>
     </Dialog>
   );

@@ -1,5 +1,6 @@
-import { CALCULATIONS, type Calculation, CapacityError, formatResult } from "@pulsewire/capacity";
-import { type ReactNode, useId } from "react";
+import { CALCULATIONS, type Calculation, CapacityError, formatResult, type Result } from "@pulsewire/capacity";
+import type { ReactNode } from "react";
+import { TextField } from "../ui/fields.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { useViewState } from "../views/view-state.tsx";
 
@@ -23,13 +24,15 @@ function CalculationCard({ calculation }: { calculation: Calculation }): ReactNo
   const { name, title, inputs } = calculation;
   const [state, change] = useViewState(name);
   // The state of a card has the form `copies:3,zones:2`.
-  const given = new Map(state.split(",").flatMap((pair) => (pair === "" ? [] : [pair.split(":") as [string, string]])));
-  const set = (input: string, value: string): void => {
-    const next = new Map(given);
-    if (value === "" || Number(value) === inputs[input]?.default) next.delete(input);
-    else next.set(input, value);
-    change([...next].map((pair) => pair.join(":")).join(","));
+  const given = new URLSearchParams(state.replaceAll(",", "&").replaceAll(":", "="));
+  const set = (input: string, text: string): void => {
+    const next = new URLSearchParams(given);
+    if (text === String(inputs[input]?.default)) next.delete(input);
+    else next.set(input, text);
+    change(String(next).replaceAll("&", ",").replaceAll("=", ":"));
   };
+  const results = resultsOf(calculation, given);
+  const failure = results instanceof CapacityError ? results : undefined;
   return (
     <section className="card" aria-label={title}>
       <header>
@@ -37,58 +40,41 @@ function CalculationCard({ calculation }: { calculation: Calculation }): ReactNo
       </header>
       <div className="calculation">
         <div className="columns">
-          {Object.entries(inputs).map(([input, { text, default: usual, min = 0, isWhole }]) => (
-            <NumberField
+          {Object.entries(inputs).map(([input, { text, default: usual }]) => (
+            <TextField
               key={input}
               label={text}
               value={given.get(input) ?? String(usual)}
-              min={min}
-              step={isWhole === true ? "1" : "any"}
+              mistake={failure?.input === input ? `This ${failure.detail}` : undefined}
               onChange={(value) => set(input, value)}
             />
           ))}
         </div>
-        <Results calculation={calculation} given={given} />
+        {failure !== undefined ? (
+          <p className="warn">
+            {failure.input === undefined ? failure.detail : "The results appear when all fields are valid."}
+          </p>
+        ) : (
+          <dl aria-live="polite">
+            {Object.entries(results).map(([name, result]) => (
+              <div key={name}>
+                <dt>{result.text}</dt>
+                <dd className="num">{formatResult(result)}</dd>
+              </div>
+            ))}
+          </dl>
+        )}
       </div>
     </section>
   );
 }
 
-interface NumberFieldProps {
-  label: string;
-  value: string;
-  min: number;
-  step: string;
-  onChange: (value: string) => void;
-}
-
-function NumberField({ label, value, min, step, onChange }: NumberFieldProps): ReactNode {
-  const id = useId();
-  return (
-    <div className="field">
-      <label htmlFor={id}>{label}</label>
-      <input id={id} type="number" min={min} step={step} value={value} onChange={(e) => onChange(e.target.value)} />
-    </div>
-  );
-}
-
-function Results({ calculation, given }: { calculation: Calculation; given: ReadonlyMap<string, string> }): ReactNode {
+function resultsOf(calculation: Calculation, given: URLSearchParams): Record<string, Result> | CapacityError {
+  const numbers = [...given].map(([input, text]) => [input, text.trim() === "" ? Number.NaN : Number(text)]);
   try {
-    const values = Object.fromEntries([...given].map(([input, value]) => [input, Number(value)]));
-    return (
-      <dl aria-live="polite">
-        {Object.entries(calculation.calculate(values)).map(([name, result]) => (
-          <div key={name}>
-            <dt>{result.text}</dt>
-            <dd className="num">{formatResult(result)}</dd>
-          </div>
-        ))}
-      </dl>
-    );
+    return calculation.calculate(Object.fromEntries(numbers));
   } catch (error) {
-    if (!(error instanceof CapacityError)) throw error;
-    const { input, detail } = error;
-    const label = input && calculation.inputs[input]?.text;
-    return <p className="warn">{label === undefined ? detail : `“${label}” ${detail}`}</p>;
+    if (error instanceof CapacityError) return error;
+    throw error;
   }
 }

@@ -12,7 +12,7 @@ import {
 } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
-import { controlRequest, useControl } from "../cluster/access/control.ts";
+import { type Held, readHeld, useControl } from "../cluster/access/control.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useExplainedPartition } from "../cluster/subscriptions/use-explanation.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
@@ -21,12 +21,6 @@ import { entryCount } from "../ui/format.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 import { type Cell, cellsOf } from "./cells.ts";
 import { soleHolder } from "./holder.ts";
-
-/** The entries that a consumer has received and not acknowledged. */
-interface Held {
-  readonly consumer: string;
-  readonly entries: readonly string[];
-}
 
 /** Where a subscription is in its topic: what is acknowledged, who holds what, and what is waiting. */
 export function CursorMap({ topic: whole, subscription }: { topic: TopicRef; subscription: string }): ReactNode {
@@ -41,10 +35,7 @@ export function CursorMap({ topic: whole, subscription }: { topic: TopicRef; sub
   const hasControl = (useControl(2000).data ?? null) !== null;
   const { data: held = [] } = useAnswer(
     ["held", topic.name, subscription],
-    (cluster) => {
-      const query = new URLSearchParams({ topic: topic.name, subscription });
-      return controlRequest<Held[]>(cluster, "GET", `/held?${query}`);
-    },
+    (cluster) => readHeld(cluster, topic.name, subscription),
     { everyMs: 1000, enabled: isShown && hasControl },
   );
   if (!isShown || stats === undefined) return null;

@@ -12,11 +12,11 @@ import {
 import { type Returning, returnLetters } from "@pulsewire/workbench/letters/return-letters";
 import { findWaitingCopies, type WaitingCopies } from "@pulsewire/workbench/letters/waiting-copies";
 import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
-import { textOf } from "@pulsewire/workbench/messages/seen-message";
 import { partitionNames, shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
+import { useSettled } from "../cluster/access/use-settled.ts";
 import { matchingLetters } from "../cluster/messages/matching-letters.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
@@ -24,8 +24,8 @@ import { FilterBar, useFilter } from "../ui/filter-bar.tsx";
 import { recentTime } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
+import { lineOf } from "../ui/payload.tsx";
 import { ReturnDialog, type ReturnPlan } from "../ui/return-dialog.tsx";
-import { useSettled } from "../ui/use-settled.ts";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { CauseTable } from "./cause-table.tsx";
 import { WaitingNotice } from "./waiting-notice.tsx";
@@ -238,7 +238,7 @@ function Letters({ topic, letters, chosen, toggle }: LettersProps): ReactNode {
           letter.content.kind === "encrypted" ? (
             <span className="warn">Encrypted, so the console cannot return it</span>
           ) : (
-            <span className="mono line">{textOf(letter).slice(0, 300)}</span>
+            <span className="mono line">{lineOf(letter)}</span>
           ),
       },
     ],

@@ -70,7 +70,7 @@ function Found({ topic, message }: { topic: TopicRef; message: SeenMessage }): R
         </p>
       )}
       {message.problem !== undefined && <p className="bad">The value cannot be decoded: {message.problem}</p>}
-      <Payload data={message.data} content={message.content} />
+      <Payload message={message} />
       <Actions topic={topic} message={message} />
       <Facts message={message} />
       <div className="row">

@@ -1,9 +1,10 @@
 import { formatBytes, formatCount } from "@pulsewire/runtime/units";
 import { toJsonLines } from "@pulsewire/workbench/messages/line-writer";
-import { hasId, type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
+import { hasId, type SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useEffect, useState } from "react";
 import { problemOf } from "../cluster/access/problem.ts";
+import { useSettled } from "../cluster/access/use-settled.ts";
 import type { FeedState } from "../cluster/messages/message-feed.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
@@ -11,7 +12,7 @@ import { download } from "../ui/download.ts";
 import { FilterBar, useFilter } from "../ui/filter-bar.tsx";
 import { recentTime } from "../ui/format.ts";
 import { Loading, Notice } from "../ui/notice.tsx";
-import { useSettled } from "../ui/use-settled.ts";
+import { lineOf } from "../ui/payload.tsx";
 import { topicView, useViewState, useWholeViewState, ViewLink, type ViewState } from "../views/view-state.tsx";
 import { MessageDetail } from "./message-detail.tsx";
 import { useStart } from "./start-choice.tsx";
@@ -31,8 +32,8 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   const { filter, problem } = useFilter(useSettled(filterText, 400), topic);
   const entriesBack = Number(backText) || (filterText.trim() === "" ? BACK : FILTERED_BACK);
   const { reading, choice } = useStart(topic, entriesBack);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: Another start ends the pause.
-  useEffect(() => setPaused(false), [reading]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Another start or filter ends the pause.
+  useEffect(() => setPaused(false), [reading, filter]);
   const state = useFeed({ topic, matches: filter.matches, reading, isPaused });
   const states = useStateColumn(topic, state.messages);
   const isForward = "start" in reading && reading.start.kind !== "newest";
@@ -190,7 +191,7 @@ function columnsOf(topic: TopicRef, hasRoom: boolean, state: Column<SeenMessage>
       isWide: true,
       cell: (message) => (
         <span className="mono line">
-          {message.content.kind === "nothing" ? <i className="soft">no value</i> : textOf(message).slice(0, 300)}
+          {message.content.kind === "nothing" ? <i className="soft">no value</i> : lineOf(message)}
         </span>
       ),
     },

@@ -1,10 +1,10 @@
 import { parseTime } from "@pulsewire/workbench/times";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo } from "react";
+import { useSettled } from "../cluster/access/use-settled.ts";
 import type { FeedStart } from "../cluster/messages/feed-start.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { PartitionOptions } from "../topics/partition-choice.tsx";
-import { useSettled } from "../ui/use-settled.ts";
 import { useViewState } from "../views/view-state.tsx";
 
 /** What to read, or why the user's input cannot be used. */

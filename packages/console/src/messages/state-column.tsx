@@ -1,8 +1,9 @@
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
-import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
+import { useSettled } from "../cluster/access/use-settled.ts";
 import type { Progress } from "../cluster/subscriptions/progress.ts";
 import {
   type TimedState,
@@ -14,7 +15,7 @@ import {
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import type { Column } from "../ui/data-table.tsx";
 import { TextField } from "../ui/fields.tsx";
-import { useSettled } from "../ui/use-settled.ts";
+import { topicBeside } from "../ui/way-back.tsx";
 import { useViewState } from "../views/view-state.tsx";
 
 /** Returns the subscriptions of a topic in alphabetical order, those of readers last. */
@@ -29,9 +30,8 @@ export function useSubscriptions(topic: TopicRef): string[] {
 /** Returns the dead-letter topic that the URL names, and its field. A short name is in the namespace of `topic`. */
 export function useNamedLetterTopic(topic: TopicRef): { named: TopicRef | undefined; field: ReactNode } {
   const [typed, setTyped] = useViewState("letters");
-  const text = useSettled(typed, 400).trim();
   return {
-    named: text === "" ? undefined : parseTopic(text.includes("/") ? text : `${topic.namespace}/${text}`),
+    named: topicBeside(topic, useSettled(typed, 400)),
     field: <TextField label="Another dead-letter topic" value={typed} onChange={setTyped} />,
   };
 }

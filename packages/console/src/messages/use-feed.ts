@@ -17,8 +17,8 @@ export function useFeed({ topic, matches, reading, isPaused }: FeedQuery): FeedS
   const cluster = useCluster();
   const [state, setState] = useState<FeedState>(EMPTY_FEED);
   const { name } = topic;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: Another start empties the list.
-  useEffect(() => setState(EMPTY_FEED), [reading]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Another start or filter empties the list.
+  useEffect(() => setState(EMPTY_FEED), [reading, matches]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: The name identifies the topic.
   useEffect(() => {
     if (isPaused || "mistake" in reading) return;

@@ -1,15 +1,10 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
-import { counted } from "@pulsewire/runtime/units";
+import { counted, formatCount } from "@pulsewire/runtime/units";
 import { fromJsonLines, importLines, type NumberedLine } from "@pulsewire/workbench/messages/import-lines";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { ActionButton } from "../ui/action-button.tsx";
-
-type Import =
-  | { readonly state: "read"; readonly messages: readonly NumberedLine[] }
-  | { readonly state: "sent"; readonly count: number; readonly notices: readonly string[] }
-  | { readonly state: "wrong"; readonly reason: string };
+import { type Task, useAction } from "../cluster/access/use-action.ts";
+import { Form } from "../ui/form.tsx";
 
 function isBare({ line }: NumberedLine): boolean {
   return line.data !== undefined && line.schema === undefined;
@@ -17,16 +12,24 @@ function isBare({ line }: NumberedLine): boolean {
 
 /** Sends the messages in a file, such as one that the console has exported. */
 export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredSchema | undefined }): ReactNode {
-  const cluster = useCluster();
   const id = useId();
-  const [current, setCurrent] = useState<Import>();
-  const read = async (file: File | undefined): Promise<void> => {
-    if (file === undefined) return setCurrent(undefined);
+  const action = useAction();
+  const [file, setFile] = useState<{ readonly messages?: readonly NumberedLine[]; readonly mistake?: string }>({});
+  const { messages, mistake } = file;
+  const read = async (chosen: File | undefined): Promise<void> => {
+    setFile({});
     try {
-      setCurrent({ state: "read", messages: fromJsonLines(new Uint8Array(await file.arrayBuffer()), file.name) });
+      if (chosen) setFile({ messages: fromJsonLines(new Uint8Array(await chosen.arrayBuffer()), chosen.name) });
     } catch (error) {
-      setCurrent({ state: "wrong", reason: (error as Error).message });
+      setFile({ mistake: (error as Error).message });
     }
+  };
+  const total = counted(messages?.length ?? 0, "message");
+  const run: Task["run"] = async (cluster, signal, report) => {
+    const onProgress = (sent: number): void => report(`Sent ${formatCount(sent)} of ${total}.`);
+    const { sent, notices } = await importLines(cluster, topic, messages ?? [], { signal, onProgress });
+    report([`${counted(sent, "message")} sent.`, ...notices].join(" "));
+    setFile({});
   };
   return (
     <section className="card" aria-label="Import messages">
@@ -36,34 +39,26 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
           A file with JSON lines, such as {'{"key":"a","value":{"quantity":1}}'}
         </label>
       </header>
-      <div className="form row">
+      <Form
+        action={action}
+        title={`Import into ${topic.localName}`}
+        verb={messages ? `Send ${total}` : "Import"}
+        task={messages && { run, canStop: true }}
+      >
         <input
           id={id}
           type="file"
           accept=".jsonl,.ndjson,.json"
+          disabled={action.run?.state === "running"}
           onChange={({ target }) => void read(target.files?.[0])}
         />
-        {current?.state === "read" && (
-          <ActionButton
-            action={async () => {
-              const notices = await importLines(cluster, topic, current.messages);
-              setCurrent({ state: "sent", count: current.messages.length, notices });
-            }}
-          >
-            Send {counted(current.messages.length, "message")}
-          </ActionButton>
-        )}
-        {current?.state === "read" && schema !== undefined && schema.version > 0 && current.messages.some(isBare) && (
-          <span className="warn">
+        {mistake !== undefined && <p className="bad">{mistake}</p>}
+        {schema !== undefined && schema.version > 0 && messages?.some(isBare) && (
+          <p className="warn">
             Payloads without a schema are sent as version {schema.version}. Import only payloads of this version.
-          </span>
+          </p>
         )}
-        {current?.state === "sent" && <span role="status">{counted(current.count, "message")} sent</span>}
-        {current?.state === "sent" && current.notices.length > 0 && (
-          <span className="warn">{current.notices.join(" ")}</span>
-        )}
-        {current?.state === "wrong" && <span className="bad">{current.reason}</span>}
-      </div>
+      </Form>
     </section>
   );
 }

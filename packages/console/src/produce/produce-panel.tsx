@@ -10,7 +10,8 @@ import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { pageClock } from "../cluster/access/page-clock.ts";
-import { useAnswer, useRefresh } from "../cluster/access/use-answer.ts";
+import { useAnswer } from "../cluster/access/use-answer.ts";
+import { usePreview } from "../cluster/access/use-preview.ts";
 import { useLetterState } from "../cluster/messages/use-letters.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
 import { Loaded } from "../ui/loaded.tsx";
@@ -18,7 +19,7 @@ import { LetterOrigin } from "../ui/single-letter.tsx";
 import { useWayBack } from "../ui/way-back.tsx";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { ImportCard } from "./import-card.tsx";
-import { MessageForm, type MessageFormProps } from "./message-form.tsx";
+import { MessageForm, type MessageFormProps, type Send } from "./message-form.tsx";
 
 /** Sends messages to a topic: new ones, a changed copy of an earlier one, or those in a file. */
 export function ProducePanel({ topic }: { topic: TopicRef }): ReactNode {
@@ -53,7 +54,7 @@ interface FormsProps {
 
 function Forms({ topic, versions, copy, note }: FormsProps & Pick<MessageFormProps, "note">): ReactNode {
   const cluster = useCluster();
-  const send: MessageFormProps["send"] = async (changes) => {
+  const send: Send = async (changes) => {
     const [id = ""] = await sendAll(cluster, topic, [{ data: null, ...(copy && copyOf(copy)), ...changes }]);
     return (
       <>
@@ -90,17 +91,15 @@ function CopyForms({ topic, versions, copy }: FormsProps & { copy: SeenMessage }
 
 function Correction({ topic, letter }: { topic: TopicRef; letter: AddressedMessage }): ReactNode {
   const cluster = useCluster();
-  const refresh = useRefresh();
   const failure = groupOf(letter);
   const { source } = failure;
-  const way = useWayBack(topic, [{ ...failure, letters: 1 }], { enabled: true });
+  const way = useWayBack(topic, [{ ...failure, letters: 1 }]);
+  const preview = usePreview(way.question());
   // A letter without a schema must fit the schema of the topic that it returns to.
   const hasSchema = letter.schemaVersion !== undefined;
   const schemas = useSchemas(hasSchema ? topic : source);
-  const send: MessageFormProps["send"] = async (changes) => {
-    if (!way.isComplete) throw new Error(way.effect);
+  const send: Send = async (changes) => {
     await returnLetter(cluster, letter, { clock: pageClock, to: way.to, correction: changes });
-    refresh();
     return "The correction is sent, and the old letter is marked as returned.";
   };
   return (
@@ -111,10 +110,18 @@ function Correction({ topic, letter }: { topic: TopicRef; letter: AddressedMessa
           <>
             <LetterOrigin topic={topic} letter={letter} />
             {way.fields}
-            <p className="destination">{way.effect}</p>
+            <p className="destination">{preview.text}</p>
           </>
         );
-        return <MessageForm schema={schemaFor(versions, copy)} copy={copy} note={note} send={send} sendsOnce />;
+        return (
+          <MessageForm
+            schema={schemaFor(versions, copy)}
+            copy={copy}
+            note={note}
+            send={preview.answer && send}
+            sendsOnce
+          />
+        );
       }}
     </Loaded>
   );

@@ -119,19 +119,15 @@ interface ChangeDialogProps {
 
 function ChangeDialog({ topic, segments, segment, onClose }: ChangeDialogProps): ReactNode {
   const cluster = useCluster();
-  const closing = (action: () => Promise<void>) => async (): Promise<void> => {
-    await action();
-    onClose();
-  };
   return (
     <Dialog title={`Segment ${segment.id}`} onClose={onClose}>
       <p className="effect">Its producers continue with the new segments. The messages of each key stay in order.</p>
       <div className="row">
-        <ActionButton isMain action={closing(() => splitSegment(cluster, topic, segment.id))}>
+        <ActionButton isMain onDone={onClose} action={() => splitSegment(cluster, topic, segment.id)}>
           Split in two
         </ActionButton>
         {neighboursOf(segments, segment).map(({ id }) => (
-          <ActionButton key={id} action={closing(() => mergeSegments(cluster, topic, segment.id, id))}>
+          <ActionButton key={id} onDone={onClose} action={() => mergeSegments(cluster, topic, segment.id, id)}>
             Merge with segment {id}
           </ActionButton>
         ))}

@@ -1,23 +1,21 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
-import { parseJson } from "@pulsewire/schemas";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
-import { uploadCommand } from "../cluster/changes/schema-upload.ts";
+import { type Question, usePreview } from "../cluster/access/use-preview.ts";
+import { type UploadPlan, uploadCommand } from "../cluster/changes/schema-upload.ts";
 import { pretty, schemaText } from "../cluster/topics/schema-text.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
-import { ActionButton } from "../ui/action-button.tsx";
-import { Command } from "../ui/confirm.tsx";
+import { Command, Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
 import { download } from "../ui/download.ts";
 import { time } from "../ui/format.ts";
-import { JsonEditor } from "../ui/json-editor.tsx";
+import { JsonEditor, mistakeInJson } from "../ui/json-editor.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useViewState } from "../views/view-state.tsx";
 import { diffLines } from "./line-diff.ts";
-import { UploadDialog } from "./upload-dialog.tsx";
+import { UploadDialog, uploadQuestion } from "./upload-dialog.tsx";
 
 /** The versions of a topic's schema with their differences, and a trial of the next one. */
 export function SchemaPanel({ topic }: { topic: TopicRef }): ReactNode {
@@ -97,28 +95,20 @@ const EXAMPLE = { type: "record", name: "Order", fields: [{ name: "id", type: "s
 
 /** Tries whether the cluster accepts a schema as the next version, and registers it. */
 function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | undefined }): ReactNode {
-  const { admin } = useCluster();
   const [type, setType] = useState(latest?.type ?? "JSON");
   const [text, setText] = useState(() =>
     latest === undefined ? JSON.stringify(EXAMPLE, null, 2) : pretty(latest.data),
   );
-  const [result, setResult] = useState<string>();
   const hasDefinition = type === "JSON" || type === "AVRO" || !TYPES.includes(type);
-  const payload = (): { type: string; schema: string; properties: Readonly<Record<string, string>> } => {
-    if (hasDefinition) parseJson(text);
-    return { type, schema: hasDefinition ? text : "", properties: latest?.properties ?? {} };
-  };
-  const attempt = async (): Promise<void> => {
-    setResult(undefined);
-    const isCompatible = await admin.schemas.isCompatible(topic.name, payload());
-    setResult(
-      isCompatible ? "Compatible: the cluster accepts this version." : "Not compatible with the earlier versions.",
-    );
-  };
-  const register = async (): Promise<void> => {
-    setResult(undefined);
-    setResult(`Registered as version ${await admin.schemas.post(topic.name, payload())}.`);
-  };
+  const mistake = hasDefinition ? mistakeInJson(text) : undefined;
+  const file = JSON.stringify(
+    { type, schema: hasDefinition ? text : "", properties: latest?.properties ?? {} },
+    null,
+    2,
+  );
+  const question = mistake ? undefined : uploadQuestion(topic, [new File([file], FILE)], { main: FILE }, file);
+  const [checked, setChecked] = useState<string>();
+  const verdict = usePreview(checked === file ? question : undefined);
   return (
     <section className="card" aria-label="Try a new version">
       <header>
@@ -130,19 +120,28 @@ function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | unde
         </select>
       </header>
       <div className="form">
-        {hasDefinition && <JsonEditor label="Definition" value={text} onChange={setText} />}
+        {hasDefinition && <JsonEditor label="Definition" value={text} mistake={mistake} onChange={setText} />}
         <div className="row">
-          <ActionButton isMain action={attempt}>
+          <button type="button" className="main" onClick={() => setChecked(file)}>
             Check compatibility
-          </ActionButton>
-          <ActionButton action={register}>Register</ActionButton>
-          <ActionButton action={async () => download(FILE, JSON.stringify(payload(), null, 2))}>
+          </button>
+          <DialogButton dialog={(close) => <RegisterDialog question={question} onClose={close} />}>
+            Register…
+          </DialogButton>
+          <button type="button" disabled={mistake !== undefined} onClick={() => download(FILE, file)}>
             Save as {FILE}
-          </ActionButton>
-          <span role="status">{result}</span>
+          </button>
         </div>
+        {checked === file && <p role="status">{verdict.text}</p>}
         <Command args={uploadCommand(topic, { main: FILE })} />
       </div>
     </section>
+  );
+}
+
+function RegisterDialog(props: { question: Question<UploadPlan> | undefined; onClose: () => void }): ReactNode {
+  const preview = usePreview(props.question);
+  return (
+    <Confirm title="New version of the schema" preview={preview} verb="Register the schema" onClose={props.onClose} />
   );
 }

@@ -2,13 +2,38 @@ import { rootNameOf } from "@pulsewire/workbench/schemas/definition";
 import { isProto } from "@pulsewire/workbench/schemas/json-schemas";
 import { type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useState } from "react";
-import { useAnswer } from "../cluster/access/use-answer.ts";
-import { planUpload, type UploadPlan, uploadCommand } from "../cluster/changes/schema-upload.ts";
-import { Confirm, previewOf } from "../ui/confirm.tsx";
+import { type Change, type Question, usePreview } from "../cluster/access/use-preview.ts";
+import { planUpload, type SchemaChoice, type UploadPlan, uploadCommand } from "../cluster/changes/schema-upload.ts";
+import { Confirm } from "../ui/confirm.tsx";
 import { SelectField, TextField } from "../ui/fields.tsx";
 
 /** The parser of .proto files is an optional package, and searches folders for their imports. */
 const NO_PROTO = "The console cannot compile a .proto file. Run this command in the folder of the file.";
+
+const TYPES = [["", "as in the file or the topic, else AVRO"], "AVRO", "JSON"] as const;
+
+/** Asks what the cluster does with a schema. `inputs` identifies the contents of the files. */
+export function uploadQuestion(
+  topic: TopicRef,
+  files: readonly File[],
+  choice: SchemaChoice,
+  inputs: unknown,
+): Question<UploadPlan> {
+  const upload = ({ definition }: UploadPlan): Change => ({
+    command: uploadCommand(topic, choice),
+    run: async ({ admin }, _signal, report) =>
+      report(`Registered as version ${await admin.schemas.post(wholeName(topic.name), definition)}.`),
+  });
+  return {
+    inputs: [inputs, choice],
+    isFixed: true,
+    read: (cluster) => planUpload(cluster, topic, files, choice),
+    describe: (plan) => ({
+      text: effectText(plan),
+      change: plan.outcome === "first" || plan.outcome === "next" ? upload(plan) : undefined,
+    }),
+  };
+}
 
 /** Registers the schema in a file, after it has said what the cluster will do with it. */
 export function UploadDialog({ topic, onClose }: { topic: TopicRef; onClose: () => void }): ReactNode {
@@ -20,53 +45,29 @@ export function UploadDialog({ topic, onClose }: { topic: TopicRef; onClose: () 
   const id = useId();
   const main = (files.find(({ name }) => name === mainName) ?? files[0])?.name ?? "";
   const choice = { main, type: type || undefined, root: root.trim() || undefined };
-  const mistake = main === "" ? "Choose a file." : isProto(main) ? NO_PROTO : undefined;
-  const answer = useAnswer(["upload", id, number, choice], (cluster) => planUpload(cluster, topic, files, choice), {
-    enabled: mistake === undefined,
-  });
-  const plan = mistake === undefined && answer.error === null ? answer.data : undefined;
-  const isNew = plan?.outcome === "first" || plan?.outcome === "next";
+  const obstacle = main === "" ? "Choose a file." : isProto(main) ? NO_PROTO : undefined;
+  const preview = usePreview(obstacle ? { text: obstacle } : uploadQuestion(topic, files, choice, number));
+  const names = files.map(({ name }) => name);
   return (
     <Confirm
       title={`Upload a schema for ${topic.localName}`}
-      effect={mistake ?? previewOf(answer, effectText)}
+      preview={preview}
       verb="Register the schema"
-      run={
-        isNew ? async ({ admin }) => void (await admin.schemas.post(wholeName(topic.name), plan.definition)) : undefined
-      }
-      command={main === "" ? undefined : uploadCommand(topic, choice)}
+      commands={main === "" ? [] : [uploadCommand(topic, choice)]}
       onClose={onClose}
     >
-      <div className="fields">
-        <div className="field">
-          <label htmlFor={id}>Files: the schema, and the .avsc files of the types that it uses</label>
-          <input
-            id={id}
-            type="file"
-            multiple
-            onChange={({ target }) => setChosen({ files: [...(target.files ?? [])], number: number + 1 })}
-          />
-        </div>
-        {files.length > 1 && (
-          <SelectField
-            label="Main file"
-            value={main}
-            onChange={setMain}
-            choices={files.map(({ name }) => [name, name])}
-          />
-        )}
-        <SelectField
-          label="Type"
-          value={type}
-          onChange={setType}
-          choices={[
-            ["", "as in the file or the topic, else AVRO"],
-            ["AVRO", "AVRO"],
-            ["JSON", "JSON"],
-          ]}
+      <div className="field">
+        <label htmlFor={id}>Files: the schema, and the .avsc files of the types that it uses</label>
+        <input
+          id={id}
+          type="file"
+          multiple
+          onChange={({ target }) => setChosen({ files: [...(target.files ?? [])], number: number + 1 })}
         />
-        <TextField label="Record" placeholder="only if the file has several" value={root} onChange={setRoot} />
       </div>
+      {files.length > 1 && <SelectField label="Main file" value={main} onChange={setMain} choices={names} />}
+      <SelectField label="Type" value={type} onChange={setType} choices={TYPES} />
+      <TextField label="Record" placeholder="only if the file has several" value={root} onChange={setRoot} />
     </Confirm>
   );
 }
@@ -81,6 +82,6 @@ function effectText(plan: UploadPlan): string {
     case "known":
       return `${schema} is already version ${plan.version}. Nothing changes.`;
     case "incompatible":
-      return `${schema} is not compatible with the earlier versions. The command names the fields that break.`;
+      return `${schema} is not compatible with the earlier versions. ${plan.reasons.join(" ")}`;
   }
 }

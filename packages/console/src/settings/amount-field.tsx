@@ -1,5 +1,5 @@
-import { type ReactNode, useId, useState } from "react";
-import { wholeNumberIn } from "../ui/fields.tsx";
+import { type ReactNode, useState } from "react";
+import { TextField, wholeNumberIn } from "../ui/fields.tsx";
 
 /** Names of units with their sizes, smallest first. */
 export type Units = readonly (readonly [name: string, size: number])[];
@@ -32,7 +32,6 @@ interface AmountFieldProps {
 
 /** A time or a size with its unit, or no limit. */
 export function AmountField({ label, units, initial, onChange }: AmountFieldProps): ReactNode {
-  const id = useId();
   const [, firstSize] = unitOf(initial, units);
   const [{ text, size }, setState] = useState(
     initial < 0 ? { text: "", size: -1 } : { text: `${initial / firstSize}`, size: firstSize },
@@ -41,31 +40,28 @@ export function AmountField({ label, units, initial, onChange }: AmountFieldProp
     setState(next);
     onChange(next.size < 0 ? -1 : wholeNumberIn(next.text) * next.size);
   };
+  const isWhole = size < 0 || !Number.isNaN(wholeNumberIn(text));
   return (
-    <div className="field">
-      <label htmlFor={id}>{label}</label>
-      <div className="amount">
-        <input
-          id={id}
-          inputMode="numeric"
-          autoComplete="off"
-          disabled={size < 0}
-          value={size < 0 ? "" : text}
-          onChange={({ target }) => change({ text: target.value, size })}
-        />
-        <select
-          aria-label={`${label}: unit`}
-          value={size}
-          onChange={({ target }) => change({ text, size: Number(target.value) })}
-        >
-          {units.map(([name, own]) => (
-            <option key={name} value={own}>
-              {name}
-            </option>
-          ))}
-          <option value={-1}>unlimited</option>
-        </select>
-      </div>
-    </div>
+    <TextField
+      label={label}
+      isNumber
+      disabled={size < 0}
+      value={size < 0 ? "" : text}
+      mistake={isWhole ? undefined : "Enter a whole number that is not negative."}
+      onChange={(own) => change({ text: own, size })}
+    >
+      <select
+        aria-label={`${label}: unit`}
+        value={size}
+        onChange={(e) => change({ text, size: Number(e.target.value) })}
+      >
+        {units.map(([name, own]) => (
+          <option key={name} value={own}>
+            {name}
+          </option>
+        ))}
+        <option value={-1}>unlimited</option>
+      </select>
+    </TextField>
   );
 }

@@ -2,26 +2,24 @@ import { counted, formatBytes } from "@pulsewire/runtime/units";
 import { type DeletionLoss, deletionLoss } from "@pulsewire/workbench/topics/loss";
 import { schemasOf } from "@pulsewire/workbench/topics/schemas";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { type ReactNode, useId, useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
-import { useAnswer } from "../cluster/access/use-answer.ts";
-import { EXAMINED_MAX, partsOf, usersTopics } from "../cluster/changes/examined-topics.ts";
+import { problemOf } from "../cluster/access/problem.ts";
+import { type Effect, usePreview } from "../cluster/access/use-preview.ts";
+import { partsOf, usersTopics } from "../cluster/changes/examined-topics.ts";
 import { brokerSettings } from "../cluster/changes/policies.ts";
 import { deleteNamespace, deleteTenant, deleteTopic } from "../cluster/changes/resources.ts";
-import { Confirm, previewOf } from "../ui/confirm.tsx";
+import { Confirm } from "../ui/confirm.tsx";
 import { CheckField } from "../ui/fields.tsx";
 import { entryCount } from "../ui/format.ts";
 import { useOpenView } from "../views/view-state.tsx";
 
-async function measure(cluster: Cluster, topics: readonly TopicRef[]): Promise<DeletionLoss | undefined> {
-  const parts = await partsOf(cluster, topics);
-  return parts && deletionLoss(parts);
+function lossOf({ entries, compactedEntries, backlog }: DeletionLoss): Effect["loss"] {
+  if (entries === undefined) return "unknown";
+  return entries + compactedEntries + backlog > 0 ? "growing" : undefined;
 }
 
-function lossText(contents: DeletionLoss | undefined): string {
-  if (contents === undefined) {
-    return `All messages and subscriptions are lost for good. The console cannot count them, because it examines at most ${EXAMINED_MAX} topics and partitions.`;
-  }
+function lossText(contents: DeletionLoss): string {
   const { entries, subscriptions, backlog, offloadedBytes, compactedEntries, compactedBytes } = contents;
   const offloaded = offloadedBytes === 0 ? "" : `, of which ${formatBytes(offloadedBytes)} in tiered storage`;
   const compacted =
@@ -29,12 +27,14 @@ function lossText(contents: DeletionLoss | undefined): string {
   const count = entries === undefined ? "an unknown number of entries" : entryCount(entries);
   const stored = entries !== 0 && `${count} (${formatBytes(contents.bytes)}${offloaded})`;
   const behind = backlog === 0 ? "" : ` with a backlog of ${entryCount(backlog)}${subscriptions > 1 ? " in all" : ""}`;
-  const unit = !stored && !compacted ? "" : " An entry is a message, a batch or a chunk.";
+  const why = entries === undefined ? " Scalable topics do not count their entries." : "";
+  const unit = !stored && !compacted ? "" : ` An entry is a message, a batch or a chunk.${why}`;
   if (!stored && !compacted && subscriptions === 0) return "No messages or subscriptions are lost.";
   const lost = [stored, compacted, subscriptions > 0 && `${counted(subscriptions, "subscription")}${behind}`];
   return `Lost for good: ${lost.filter(Boolean).join(" and ")}.${unit}`;
 }
 
+const CONNECTED = "Clients are connected. Close them first, or disconnect them.";
 const RETURNING = "A client that connects again can create the topic again, empty.";
 
 interface DeleteTopicProps {
@@ -46,38 +46,30 @@ interface DeleteTopicProps {
 export function DeleteTopicDialog({ topic, partitions, onClose }: DeleteTopicProps): ReactNode {
   const [isForced, setForced] = useState(false);
   const openView = useOpenView();
-  const answer = useAnswer(
-    ["topic-loss", useId()],
-    async (cluster) => ({
-      contents: await measure(cluster, [topic]),
+  const change = deleteTopic(topic, partitions, isForced);
+  const preview = usePreview({
+    unchecked: change,
+    read: async (cluster) => ({
+      contents: deletionLoss(await partsOf(cluster, [topic])),
       versions: (await schemasOf(cluster, topic)).length,
     }),
-    { everyMs: 2000 },
-  );
-  const { data } = answer;
-  const hasClients = data?.contents?.hasClients;
-  const isBlocked = data === undefined || (hasClients === true && !isForced);
-  const { run, command } = deleteTopic(topic, partitions, isForced);
-  const effect = previewOf(answer, ({ contents, versions }) =>
-    [
-      lossText(contents),
-      `The topic's policies${versions === 0 ? "" : ` and ${counted(versions, "version")} of its schema`} are deleted too.`,
-      isForced ? RETURNING : hasClients && "Clients are connected. Close them first, or disconnect them.",
-    ]
-      .filter(Boolean)
-      .join(" "),
-  );
+    describe({ contents, versions }) {
+      const schema = versions === 0 ? "" : ` and ${counted(versions, "version")} of its schema`;
+      const text = `${lossText(contents)} The topic's policies${schema} are deleted too.`;
+      if (contents.hasClients && !isForced) return { text: `${text} ${CONNECTED}` };
+      return { text: isForced ? `${text} ${RETURNING}` : text, change, loss: lossOf(contents) };
+    },
+  });
   return (
     <Confirm
       title={`Delete ${topic.localName}`}
-      effect={effect}
+      name={topic.localName}
+      preview={preview}
       verb={partitions === 0 ? "Delete the topic" : `Delete the topic with ${counted(partitions, "partition")}`}
-      run={isBlocked ? undefined : run}
-      command={command}
       onDone={() => openView({ path: "/", state: { namespace: topic.namespace } })}
       onClose={onClose}
     >
-      {data !== undefined && (hasClients !== false || isForced) && (
+      {(isForced || (preview.answer?.contents.hasClients ?? preview.loss === "unknown")) && (
         <CheckField isChecked={isForced} onChange={setForced}>
           Disconnect its producers and consumers
         </CheckField>
@@ -97,7 +89,8 @@ interface Group {
   /** The number of namespaces of a tenant, or of topics of a namespace. */
   readonly members: number;
   readonly topics: number;
-  readonly contents: DeletionLoss | undefined;
+  /** What is lost, or why that is unknown. */
+  readonly contents: DeletionLoss | string;
   /** The setting that forbids deleting the members too. */
   readonly forbiddenBy: string | undefined;
   readonly knowsSettings: boolean;
@@ -110,7 +103,7 @@ async function groupOf(cluster: Cluster, kind: DeleteGroupProps["kind"], name: s
   return {
     members: (kind === "tenant" ? namespaces : topics).length,
     topics: topics.length,
-    contents: await measure(cluster, topics),
+    contents: await partsOf(cluster, topics).then(deletionLoss, (error) => problemOf(error).message),
     forbiddenBy: needed.find((setting) => String(settings[setting]) === "false"),
     knowsSettings: needed.every((setting) => setting in settings),
   };
@@ -120,37 +113,45 @@ async function groupOf(cluster: Cluster, kind: DeleteGroupProps["kind"], name: s
 export function DeleteGroupDialog({ kind, name, onClose }: DeleteGroupProps): ReactNode {
   const [isChecked, setChecked] = useState(false);
   const openView = useOpenView();
-  const answer = useAnswer(["group-loss", useId()], (cluster) => groupOf(cluster, kind, name), { everyMs: 5000 });
-  const { data } = answer;
   const member = kind === "tenant" ? "namespace" : "topic";
-  const canForce = data !== undefined && data.members > 0 && data.forbiddenBy === undefined;
-  const isForced = canForce && isChecked;
-  const { run, command } = (kind === "tenant" ? deleteTenant : deleteNamespace)(name, isForced);
-  const effect = ({ members, topics, contents, forbiddenBy, knowsSettings }: Group): string => {
+  const deletion = kind === "tenant" ? deleteTenant : deleteNamespace;
+  const describe = ({ members, topics, contents, forbiddenBy, knowsSettings }: Group): Effect => {
     const own = kind === "tenant" ? "Its list of admin roles is" : "Its policies and permissions are";
-    if (members === 0) return `It has no ${member}s. ${own} lost.`;
+    if (members === 0) return { text: `It has no ${member}s. ${own} lost.`, change: deletion(name, false) };
     const inner = kind === "tenant" ? ` with ${counted(topics, "topic")}` : "";
     const has = `It has ${counted(members, member)}${inner}.`;
     if (forbiddenBy !== undefined) {
-      return `${has} Delete its ${member}s first: this cluster only deletes empty ${kind}s (${forbiddenBy} is false).`;
+      const rule = `this cluster only deletes empty ${kind}s (${forbiddenBy} is false)`;
+      return { text: `${has} Delete its ${member}s first: ${rule}.` };
     }
+    const isCounted = typeof contents !== "string";
+    const lost = isCounted ? lossText(contents) : `An unknown number of messages is lost for good: ${contents}`;
     const doubt = knowsSettings
       ? ""
       : " The console cannot know whether the cluster allows this. By default, it does not.";
-    return `${has} ${lossText(contents)} Schemas, policies and permissions are deleted too, and clients are disconnected.${doubt}`;
+    return {
+      text: `${has} ${lost} Schemas, policies and permissions are deleted too, and clients are disconnected.${doubt}`,
+      change: isChecked ? deletion(name, true) : undefined,
+      loss: isCounted ? lossOf(contents) : "unknown",
+    };
   };
-  const isSystem = name === (kind === "tenant" ? "pulsar" : "pulsar/system");
-  const isReady = !isSystem && (data?.members === 0 || isForced);
+  const preview = usePreview(
+    name === (kind === "tenant" ? "pulsar" : "pulsar/system")
+      ? { text: `The cluster itself needs this ${kind}.` }
+      : { read: (cluster) => groupOf(cluster, kind, name), describe, unchecked: deletion(name, isChecked) },
+  );
+  const { answer } = preview;
+  const canForce = answer ? answer.members > 0 && answer.forbiddenBy === undefined : preview.loss === "unknown";
   return (
     <Confirm
       title={`Delete ${name}`}
-      effect={isSystem ? `The cluster itself needs this ${kind}.` : previewOf(answer, effect)}
+      name={name}
+      preview={preview}
       verb={`Delete the ${kind}`}
-      {...(isReady && { run, command })}
       onDone={() => openView({ path: "/tenants" })}
       onClose={onClose}
     >
-      {canForce && !isSystem && (
+      {canForce && (
         <CheckField isChecked={isChecked} onChange={setChecked}>
           Delete everything in it
         </CheckField>

@@ -19,6 +19,8 @@ export interface PolicyForm<T> {
   meaning(value: T): string;
   /** Whether a value can affect the messages that are already stored. */
   limits(value: T): boolean;
+  /** Whether the messages beyond the limit are lost. Default true. */
+  drops?(value: T): boolean;
   /** Says what happens to those. */
   consequence(value: T, effect: PolicyEffect & { readonly entries: number }): string;
   fields(value: T, change: (value: T) => void): ReactNode;
@@ -102,10 +104,7 @@ const deduplication: PolicyForm<boolean> = {
       label="Deduplication"
       value={isOn ? "on" : "off"}
       onChange={(value) => change(value === "on")}
-      choices={[
-        ["on", "on"],
-        ["off", "off"],
-      ]}
+      choices={["on", "off"]}
     />
   ),
 };
@@ -133,6 +132,7 @@ function quotaForm(
     blank: NO_QUOTA,
     own: (quota) => ({ ...NO_QUOTA, [field]: quota[field], policy: quota.policy }),
     limits,
+    drops: evicts,
     describe: (quota) =>
       limits(quota) ? `${amount(quota[field], units)}, then ${AT_LIMIT[quota.policy]}` : "Unlimited",
     meaning: (quota) =>

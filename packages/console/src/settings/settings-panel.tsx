@@ -1,11 +1,12 @@
 import { counted, formatCount } from "@pulsewire/runtime/units";
 import { parseTopic, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
+import { usePreview } from "../cluster/access/use-preview.ts";
 import { growTopic, mistakeInPartitions } from "../cluster/changes/resources.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
-import { TextField, wholeNumberIn } from "../ui/fields.tsx";
+import { TextField, useField, wholeNumberIn } from "../ui/fields.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 import { DeleteTopicDialog } from "./delete-dialogs.tsx";
@@ -63,22 +64,14 @@ interface GrowProps {
 }
 
 function GrowDialog({ topic, partitions, onClose }: GrowProps): ReactNode {
-  const [text, setText] = useState(`${partitions + 1}`);
-  const total = wholeNumberIn(text);
-  const mistake = mistakeInPartitions(total, partitions + 1);
-  const added = counted(total - partitions, "partition");
+  const field = useField(`${partitions + 1}`, (text) => mistakeInPartitions(wholeNumberIn(text), partitions + 1));
+  const total = wholeNumberIn(field.value);
+  const added = field.mistake ? "partitions" : counted(total - partitions, "partition");
+  const text = `Adds ${added} with the topic's subscriptions. Partitions cannot be removed. Stored messages stay where they are, but most keys move to another partition, so a key's new messages can overtake its backlog.`;
+  const preview = usePreview(field.mistake ? undefined : { text, change: growTopic(topic, total) });
   return (
-    <Confirm
-      title={`Add partitions to ${topic.localName}`}
-      effect={
-        mistake ??
-        `Adds ${added} with the topic's subscriptions. Partitions cannot be removed. Stored messages stay where they are, but most keys move to another partition, so a key's new messages can overtake its backlog.`
-      }
-      verb={mistake === undefined ? `Add ${added}` : "Add"}
-      {...(mistake === undefined && growTopic(topic, total))}
-      onClose={onClose}
-    >
-      <TextField label="Partitions in all" isNumber isFirst value={text} onChange={setText} />
+    <Confirm title={`Add partitions to ${topic.localName}`} preview={preview} verb={`Add ${added}`} onClose={onClose}>
+      <TextField label="Partitions in all" isNumber isFirst {...field} />
     </Confirm>
   );
 }

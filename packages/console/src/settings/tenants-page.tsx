@@ -1,13 +1,13 @@
 import { counted } from "@pulsewire/runtime/units";
-import { type ReactNode, useState } from "react";
-import { useAnswer } from "../cluster/access/use-answer.ts";
+import type { ReactNode } from "react";
+import { INCOMPLETE, usePreview } from "../cluster/access/use-preview.ts";
 import { createNamespace, createTenant, mistakeInName } from "../cluster/changes/resources.ts";
 import { useTenants } from "../cluster/topics/use-tenants.ts";
 import { useNamespaces } from "../cluster/topics/use-topics.ts";
 import { OwnTenants } from "../topics/own-tenants.tsx";
-import { Confirm, previewOf } from "../ui/confirm.tsx";
+import { Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
-import { TextField } from "../ui/fields.tsx";
+import { TextField, useField } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { namespaceView, ViewLink } from "../views/view-state.tsx";
@@ -81,49 +81,36 @@ interface NewProps {
 }
 
 function NewTenantDialog({ taken, onClose }: NewProps): ReactNode {
-  const [nameText, setName] = useState("");
-  const [rolesText, setRoles] = useState("");
-  const clusters = useAnswer(["clusters"], ({ admin }, signal) => admin.clusters.list({ signal }));
-  const name = nameText.trim();
-  const roles = rolesText.split(",").flatMap((role) => role.trim() || []);
-  const mistake = mistakeInName(name, taken);
+  const nameField = useField("", (text) => mistakeInName(text, taken));
+  const rolesField = useField("");
+  const name = nameField.value.trim();
+  const roles = rolesField.value.split(",").flatMap((role) => role.trim() || []);
   const admins = roles.length === 0 ? "Only super users" : `Super users and ${roles.join(", ")}`;
-  const effect = (names: readonly string[]): string =>
-    `Creates the tenant ${name} without namespaces. It can use the cluster${names.length === 1 ? "" : "s"} ${names.join(", ")}. ${admins} can administer it.`;
+  const preview = usePreview({
+    isFixed: true,
+    read: ({ admin }) => admin.clusters.list(),
+    describe(clusters) {
+      if (nameField.mistake !== undefined) return { text: INCOMPLETE };
+      const text = `Creates the tenant ${name} without namespaces. It can use the cluster${clusters.length === 1 ? "" : "s"} ${clusters.join(", ")}. ${admins} can administer it.`;
+      return { text, change: createTenant(name, roles, clusters) };
+    },
+  });
   return (
-    <Confirm
-      title="New tenant"
-      effect={mistake ?? previewOf(clusters, effect)}
-      verb="Create the tenant"
-      {...(mistake === undefined && clusters.data && createTenant(name, roles, clusters.data))}
-      onClose={onClose}
-    >
-      <div className="fields">
-        <TextField label="Name" isFirst value={nameText} onChange={setName} />
-        <TextField
-          label="Admin roles"
-          placeholder="none, or several with commas"
-          value={rolesText}
-          onChange={setRoles}
-        />
-      </div>
+    <Confirm title="New tenant" preview={preview} verb="Create the tenant" onClose={onClose}>
+      <TextField label="Name" isFirst {...nameField} />
+      <TextField label="Admin roles" placeholder="none, or several with commas" {...rolesField} />
     </Confirm>
   );
 }
 
 function NewNamespaceDialog({ tenant, taken, onClose }: NewProps & { tenant: string }): ReactNode {
-  const [text, setText] = useState("");
-  const mistake = mistakeInName(text.trim(), taken);
-  const name = `${tenant}/${text.trim()}`;
+  const field = useField("", (text) => mistakeInName(text, taken));
+  const name = `${tenant}/${field.value.trim()}`;
+  const text = `Creates ${name} in this cluster, with the broker's default policies.`;
+  const preview = usePreview(field.mistake ? undefined : { text, change: createNamespace(name) });
   return (
-    <Confirm
-      title={`New namespace of ${tenant}`}
-      effect={mistake ?? `Creates ${name} in this cluster, with the broker's default policies.`}
-      verb="Create the namespace"
-      {...(mistake === undefined && createNamespace(name))}
-      onClose={onClose}
-    >
-      <TextField label="Name" isFirst value={text} onChange={setText} />
+    <Confirm title={`New namespace of ${tenant}`} preview={preview} verb="Create the namespace" onClose={onClose}>
+      <TextField label="Name" isFirst {...field} />
     </Confirm>
   );
 }

@@ -1,12 +1,15 @@
 import { counted } from "@pulsewire/runtime/units";
-import { keyOf, parsePosition } from "@pulsewire/workbench/topics/positions";
+import { parseId } from "@pulsewire/workbench/messages/written-id";
+import { keyOf } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
-import { type ReactNode, useId, useState } from "react";
-import { useAnswer } from "../cluster/access/use-answer.ts";
-import { planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
+import { type ReactNode, useState } from "react";
+import { useControl } from "../cluster/access/control.ts";
+import { type Question, usePreview } from "../cluster/access/use-preview.ts";
+import { isShared, planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
 import { useExplainedPartition } from "../cluster/subscriptions/use-explanation.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
-import { Confirm, previewOf } from "../ui/confirm.tsx";
+import { Confirm } from "../ui/confirm.tsx";
+import { TextField, useField, wholeNumberIn } from "../ui/fields.tsx";
 import { ENTRY_HELP, entryCount, time } from "../ui/format.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 import type { DialogProps } from "./dialog-props.ts";
@@ -16,51 +19,37 @@ export function SkipDialog({ topic, subscription, type, onClose }: DialogProps):
   // A later explanation must not change the partition while the user reads the preview.
   const [explained] = useState(useExplainedPartition(topic, subscription));
   const { partition, choice } = usePartition(topic, explained);
-  const [countText, setCountText] = useState("1");
-  const [firstText, setFirstText] = useState("");
-  const id = useId();
-  const [entries, first] = [Number(countText), parsePosition(firstText.trim())];
-  const mistake = mistakeIn(entries, firstText.trim());
-  const answer = useAnswer(
-    ["skip", id, partition.name, entries, first],
-    (cluster) => planSkip(cluster, { name: partition.name, subscription, entries, first }),
-    { enabled: mistake === undefined },
-  );
-  const plan = mistake === undefined && answer.error === null && answer.data?.entries !== 0 ? answer.data : undefined;
+  const nowMs = useControl().data?.now ?? Date.now();
+  const index = partitionIndex(partition.name);
+  const count = useField("1", (text) => (wholeNumberIn(text) >= 1 ? undefined : "Enter a whole number from 1 on."));
+  const start = useField("", (text) => mistakeInFirst(text, index));
+  const first = parseId(start.value.trim(), index >= 0);
+  const request = { name: partition.name, subscription, entries: wholeNumberIn(count.value), first };
+  const question: Question<SkipPlan> = {
+    inputs: request,
+    isFixed: true,
+    read: (cluster) => planSkip(cluster, request, nowMs),
+    describe: (plan) => ({
+      text: effectText(plan),
+      change: { run: (cluster) => skip(cluster, plan) },
+      loss: "counted",
+    }),
+  };
+  const preview = usePreview((count.mistake ?? start.mistake) ? undefined : question);
+  const plan = preview.answer;
+  const verb = plan === undefined ? "Skip" : `Skip ${sizeOf(plan)}`;
   return (
-    <Confirm
-      title={`Skip messages of ${subscription}`}
-      effect={mistake ?? previewOf(answer, effectText)}
-      verb={plan === undefined ? "Skip" : `Skip ${sizeOf(plan)}`}
-      run={plan && ((cluster) => skip(cluster, plan, type === "Key_Shared" ? type : "Shared"))}
-      onClose={onClose}
-    >
-      <div className="row">
-        <label htmlFor={`${id}n`}>Number of entries</label>
-        <input
-          id={`${id}n`}
-          type="number"
-          min={1}
-          value={countText}
-          onChange={({ target }) => setCountText(target.value)}
-        />
+    <Confirm title={`Skip messages of ${subscription}`} preview={preview} verb={verb} onClose={onClose}>
+      <TextField label="Number of entries" isNumber {...count}>
         {choice}
-      </div>
-      {(type === "Shared" || type === "Key_Shared") && (
-        <div className="row">
-          <label htmlFor={`${id}f`}>First entry</label>
-          <input
-            id={`${id}f`}
-            placeholder="the oldest"
-            value={firstText}
-            onChange={({ target }) => setFirstText(target.value)}
-          />
-        </div>
+      </TextField>
+      {isShared(type) && (
+        <TextField label="First entry" placeholder="the one that blocks the subscription" {...start} />
       )}
       <ul className="skipped" aria-label="Skipped entries">
         {plan?.listed.map((entry) => (
           <li key={keyOf(entry)}>
-            <ViewLink view={topicView(topic, "messages", { message: `${keyOf(entry)}:${partitionIndex(plan.name)}` })}>
+            <ViewLink view={topicView(topic, "messages", { message: `${keyOf(entry)}:${index}` })}>
               {keyOf(entry)}
             </ViewLink>{" "}
             {contentOf(entry)}
@@ -72,9 +61,10 @@ export function SkipDialog({ topic, subscription, type, onClose }: DialogProps):
   );
 }
 
-function mistakeIn(entries: number, first: string): string | undefined {
-  if (!Number.isSafeInteger(entries) || entries < 1) return "Enter a whole number.";
-  return /^(\d+:\d+)?$/.test(first) ? undefined : "Enter the first entry as ledger:entry, such as 15:204.";
+function mistakeInFirst(text: string, partition: number): string | undefined {
+  const id = parseId(text, partition >= 0);
+  if (id === undefined) return text === "" ? undefined : "Enter the first entry as ledger:entry, such as 15:204.";
+  return [undefined, -1, partition].includes(id.partition) ? undefined : "This id belongs to another partition.";
 }
 
 function contentOf({ kind, messages, chunk }: SkippedEntry): string {
@@ -100,7 +90,6 @@ function sizeOf({ entries, listed }: SkipPlan): string {
 
 function effectText(plan: SkipPlan): string {
   const { entries, listed, last } = plan;
-  if (last === undefined) return "There is no backlog here.";
   const more =
     entries > listed.length ? ` The list shows the first ${listed.length}, and the last is ${keyOf(last)}.` : "";
   const archived = listed.some(({ kind }) => kind === "archived")

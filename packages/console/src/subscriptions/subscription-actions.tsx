@@ -1,43 +1,42 @@
 import { counted } from "@pulsewire/runtime/units";
+import { ifAllowed } from "@pulsewire/workbench/admin/requests";
 import { type Backlog, clearBacklog, countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
 import { type SeekEffect, type SeekTarget, seek, seekEffect } from "@pulsewire/workbench/subscriptions/seek";
-import { type ReactNode, useId, useState } from "react";
-import { type Answer, useAnswer } from "../cluster/access/use-answer.ts";
-import { deleteSubscription } from "../cluster/changes/resources.ts";
-import { Confirm, previewOf } from "../ui/confirm.tsx";
+import { readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
+import { type ReactNode, useState } from "react";
+import type { Cluster } from "../cluster/access/cluster.ts";
+import { type Change, type Question, usePreview } from "../cluster/access/use-preview.ts";
+import { deleteSubscription, retryTopicToLeave } from "../cluster/changes/resources.ts";
+import { Confirm } from "../ui/confirm.tsx";
+import { DialogButton } from "../ui/dialog-button.tsx";
+import { CheckField, TextField, useField } from "../ui/fields.tsx";
 import { ENTRY_HELP, entryCount } from "../ui/format.ts";
 import type { DialogProps } from "./dialog-props.ts";
 import { SkipDialog } from "./skip-dialog.tsx";
 
 type ActionsProps = Omit<DialogProps, "onClose"> & { hasBacklog: boolean };
 
-type Action = "seek" | "skip" | "clear" | "delete";
-
 /** Moves a subscription. Each action first says what it will do. */
 export function SubscriptionActions(props: ActionsProps): ReactNode {
-  const [action, setAction] = useState<Action>();
-  const close = (): void => setAction(undefined);
   return (
     <>
-      <button type="button" onClick={() => setAction("seek")}>
-        Seek…
-      </button>
-      <button type="button" disabled={!props.hasBacklog} onClick={() => setAction("skip")}>
+      <DialogButton dialog={(close) => <SeekDialog {...props} onClose={close} />}>Seek…</DialogButton>
+      <DialogButton isDisabled={!props.hasBacklog} dialog={(close) => <SkipDialog {...props} onClose={close} />}>
         Skip…
-      </button>
-      <button type="button" disabled={!props.hasBacklog} onClick={() => setAction("clear")}>
+      </DialogButton>
+      <DialogButton isDisabled={!props.hasBacklog} dialog={(close) => <ClearDialog {...props} onClose={close} />}>
         Clear…
-      </button>
-      <button type="button" onClick={() => setAction("delete")}>
-        Delete…
-      </button>
-      {action === "seek" && <SeekDialog {...props} onClose={close} />}
-      {action === "skip" && <SkipDialog {...props} onClose={close} />}
-      {action === "clear" && <ClearDialog {...props} onClose={close} />}
-      {action === "delete" && <DeleteDialog {...props} onClose={close} />}
+      </DialogButton>
+      <DialogButton dialog={(close) => <DeleteDialog {...props} onClose={close} />}>Delete…</DialogButton>
     </>
   );
 }
+
+const PLACES = [
+  ["earliest", "the first stored message"],
+  ["latest", "the next new message"],
+  ["time", "the first message since"],
+] as const;
 
 /** Returns a time as the browser's field for times expects it. */
 function localTime(ms: number): string {
@@ -46,70 +45,40 @@ function localTime(ms: number): string {
 
 function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: DialogProps): ReactNode {
   const [place, setPlace] = useState<"earliest" | "latest" | "time">("time");
-  const [text, setText] = useState(() => localTime(Date.now() - 600_000));
-  const ms = new Date(text).getTime();
-  const target: SeekTarget = place === "time" ? ms : place;
-  const isValid = place !== "time" || !Number.isNaN(ms);
-  const id = useId();
-  // The id keeps the preview of an earlier dialog out of this one.
-  const answer = useAnswer(
-    ["seek", id, target],
-    (cluster) => seekEffect(cluster, topic, partitions, subscription, target),
-    { enabled: isValid, everyMs: 2000 },
+  const time = useField(localTime(Date.now() - 600_000), (text) =>
+    place === "time" && Number.isNaN(Date.parse(text)) ? "Enter a time." : undefined,
   );
-  const isKnown = isValid && answer.data !== undefined && answer.error === null;
+  const target: SeekTarget = place === "time" ? Date.parse(time.value) : place;
+  const change: Change = { run: (cluster) => seek(cluster, topic, partitions, subscription, target) };
+  const isAhead = target === "latest" || Number(target) > Date.now();
+  const question: Question<SeekEffect> = {
+    inputs: target,
+    unchecked: change,
+    read: (cluster) => seekEffect(cluster, topic, partitions, subscription, target),
+    describe: (effect) => ({
+      text: effectText(effect) + (hasConsumers ? " Its consumers are disconnected for a moment." : ""),
+      change,
+      loss: effect.skipped === 0 ? undefined : isAhead ? "growing" : "counted",
+    }),
+  };
+  const preview = usePreview(time.mistake ? undefined : question);
+  const enterTime = (text: string): void => {
+    time.onChange(text);
+    setPlace("time");
+  };
+  const title = `Move ${subscription}`;
   return (
-    <Confirm
-      title={`Move ${subscription}`}
-      effect={
-        <>
-          {isValid ? previewOf(answer, effectText) : "Enter a time."}
-          {hasConsumers && " Its consumers are disconnected for a moment."}
-        </>
-      }
-      verb="Move the subscription"
-      run={isKnown ? (cluster) => seek(cluster, topic, partitions, subscription, target) : undefined}
-      onClose={onClose}
-    >
-      <fieldset className="choices">
+    <Confirm title={title} name={subscription} preview={preview} verb="Move the subscription" onClose={onClose}>
+      <fieldset className="plain">
         <legend>Continue with</legend>
-        <Choice name={id} isChosen={place === "earliest"} onChoose={() => setPlace("earliest")}>
-          the first stored message
-        </Choice>
-        <Choice name={id} isChosen={place === "time"} onChoose={() => setPlace("time")}>
-          the first message since
-          <input
-            type="datetime-local"
-            step={1}
-            aria-label="Time"
-            value={text}
-            onChange={({ target }) => {
-              setText(target.value);
-              setPlace("time");
-            }}
-          />
-        </Choice>
-        <Choice name={id} isChosen={place === "latest"} onChoose={() => setPlace("latest")}>
-          the next new message
-        </Choice>
+        {PLACES.map(([own, text]) => (
+          <CheckField key={own} group="place" isChecked={place === own} onChange={() => setPlace(own)}>
+            {text}
+          </CheckField>
+        ))}
+        <TextField label="Time" type="datetime-local" step={1} {...time} onChange={enterTime} />
       </fieldset>
     </Confirm>
-  );
-}
-
-interface ChoiceProps {
-  name: string;
-  isChosen: boolean;
-  onChoose: () => void;
-  children: ReactNode;
-}
-
-function Choice({ name, isChosen, onChoose, children }: ChoiceProps): ReactNode {
-  return (
-    <label className="row">
-      <input type="radio" name={name} checked={isChosen} onChange={onChoose} />
-      {children}
-    </label>
   );
 }
 
@@ -124,50 +93,50 @@ function effectText({ again, skipped, kept }: SeekEffect): string {
   return parts.filter(Boolean).join(" ");
 }
 
-/** Counts the backlog once for a dialog. */
-function useBacklog({ topic, partitions, subscription }: DialogProps): Answer<Backlog> {
-  return useAnswer(["backlog", useId()], (cluster) => countBacklog(cluster, topic, partitions, subscription));
-}
-
 function sizeOf({ entries, messagesMax }: Backlog): string {
   if (messagesMax === undefined) return entryCount(entries);
   return `${entryCount(entries)} with up to ${counted(messagesMax, "message")}`;
 }
 
-function ClearDialog(props: DialogProps): ReactNode {
-  const { subscription, onClose } = props;
-  const answer = useBacklog(props);
-  const { data } = answer;
-  const effect = (backlog: Backlog): string =>
-    `Consumers never receive the ${sizeOf(backlog)} in the backlog. ${ENTRY_HELP} Messages that arrive from now on are kept.`;
-  return (
-    <Confirm
-      title={`Clear the backlog of ${subscription}`}
-      effect={previewOf(answer, effect)}
-      verb={data === undefined ? "Clear" : `Clear ${sizeOf(data)}`}
-      run={data && ((cluster) => clearBacklog(cluster, subscription, data))}
-      onClose={onClose}
-    />
-  );
+function ClearDialog({ topic, partitions, subscription, onClose }: DialogProps): ReactNode {
+  const preview = usePreview({
+    isFixed: true,
+    read: (cluster) => countBacklog(cluster, topic, partitions, subscription),
+    describe: (backlog) => ({
+      text: `Consumers never receive the ${sizeOf(backlog)} in the backlog. ${ENTRY_HELP} Messages that arrive from now on are kept.`,
+      change: { run: (cluster) => clearBacklog(cluster, subscription, backlog) },
+      loss: "counted",
+    }),
+  });
+  const verb = preview.answer === undefined ? "Clear" : `Clear ${sizeOf(preview.answer)}`;
+  return <Confirm title={`Clear the backlog of ${subscription}`} preview={preview} verb={verb} onClose={onClose} />;
+}
+
+/** Resolves with the entries that wait in the retry topic. A role that may not read it cannot drop them either. */
+async function countRetries({ admin }: Cluster, { topic, subscription }: DialogProps): Promise<number> {
+  const retryTopic = retryTopicToLeave(topic, subscription);
+  const contents = retryTopic && (await ifAllowed(readTopic(admin, retryTopic.name)));
+  return sumOf((contents && subscriptionsOf(contents).get(subscription)) ?? [], ({ msgBacklog }) => msgBacklog);
 }
 
 function DeleteDialog(props: DialogProps): ReactNode {
-  const { topic, subscription, hasConsumers, onClose } = props;
-  const answer = useBacklog(props);
-  const lost = (backlog: Backlog): string =>
-    `${backlog.entries === 0 ? "It has no backlog." : `Its backlog of ${sizeOf(backlog)} is lost.`} It keeps no later messages either. If it has a retry topic, it also loses the messages that wait there.`;
-  const isReady = !hasConsumers && (answer.data !== undefined || answer.error !== null);
+  const { topic, partitions, subscription, hasConsumers, onClose } = props;
+  const change = deleteSubscription(topic, subscription);
+  const question: Question<[Backlog, number]> = {
+    unchecked: change,
+    read: (cluster) =>
+      Promise.all([countBacklog(cluster, topic, partitions, subscription), countRetries(cluster, props)]),
+    describe([backlog, retries]) {
+      const own = backlog.entries === 0 ? "It has no backlog." : `Its backlog of ${sizeOf(backlog)} is lost.`;
+      const text = retries === 0 ? own : `${own} It loses ${entryCount(retries)} in its retry topic.`;
+      if (backlog.entries + retries > 0) return { text, change, loss: "growing" };
+      return { text: `${text} It keeps no later messages either.`, change };
+    },
+  };
+  const inUse = "Close its consumers first. The cluster only deletes unused subscriptions.";
+  const preview = usePreview(hasConsumers ? { text: inUse } : question);
+  const title = `Delete ${subscription}`;
   return (
-    <Confirm
-      title={`Delete ${subscription}`}
-      effect={
-        hasConsumers
-          ? "Close its consumers first. The cluster only deletes unused subscriptions."
-          : previewOf(answer, lost)
-      }
-      verb="Delete the subscription"
-      {...(isReady && deleteSubscription(topic, subscription))}
-      onClose={onClose}
-    />
+    <Confirm title={title} name={subscription} preview={preview} verb="Delete the subscription" onClose={onClose} />
   );
 }

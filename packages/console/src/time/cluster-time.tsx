@@ -35,7 +35,7 @@ export function ClusterTime(): ReactNode {
             title={title}
             nowMs={data.now}
             advanceMs={advanceMs}
-            jump={() => change({ advanceMs })}
+            run={() => change({ advanceMs })}
           />
         ))}
       </div>

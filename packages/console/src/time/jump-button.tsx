@@ -1,39 +1,22 @@
 import { type ReactNode, Suspense, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
+import type { Task } from "../cluster/access/use-action.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { onDemand } from "../views/page.ts";
+import type { Jump } from "./jump-dialog.tsx";
 
-const Confirm = onDemand(async () => (await import("../ui/confirm.tsx")).Confirm);
-
-interface JumpButtonProps {
-  title: string;
-  nowMs: number;
-  advanceMs: number;
-  jump: () => Promise<void>;
-}
+const JumpDialog = onDemand(async () => (await import("./jump-dialog.tsx")).JumpDialog);
 
 /** Moves the cluster's time ahead. Asks first if that makes unacknowledged messages expire. */
-export function JumpButton({ title, nowMs, advanceMs, jump }: JumpButtonProps): ReactNode {
-  const cluster = useCluster();
-  const [warning, setWarning] = useState<string>();
-  const start = async (): Promise<void> => {
-    const text = await (await import("./jump-warning.ts")).jumpWarning(cluster, nowMs, advanceMs);
-    return text === undefined ? jump() : setWarning(text);
+export function JumpButton(jump: Jump): ReactNode {
+  const [isAsking, setAsking] = useState(false);
+  const start: Task["run"] = async (cluster) => {
+    const { isHarmless } = await import("./jump-dialog.tsx");
+    return (await isHarmless(cluster, jump)) ? jump.run() : setAsking(true);
   };
   return (
     <>
-      <ActionButton action={start}>{title}</ActionButton>
-      <Suspense>
-        {warning !== undefined && (
-          <Confirm
-            title={`Move the time: ${title}`}
-            effect={warning}
-            verb="Move the time"
-            run={jump}
-            onClose={() => setWarning(undefined)}
-          />
-        )}
-      </Suspense>
+      <ActionButton action={start}>{jump.title}</ActionButton>
+      <Suspense>{isAsking && <JumpDialog jump={jump} onClose={() => setAsking(false)} />}</Suspense>
     </>
   );
 }

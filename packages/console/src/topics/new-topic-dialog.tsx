@@ -1,10 +1,11 @@
 import { counted } from "@pulsewire/runtime/units";
 import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
+import { usePreview } from "../cluster/access/use-preview.ts";
 import { createTopic, mistakeInPartitions, mistakeInTopic } from "../cluster/changes/resources.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { Confirm } from "../ui/confirm.tsx";
-import { CheckField, SelectField, TextField, wholeNumberIn } from "../ui/fields.tsx";
+import { CheckField, SelectField, TextField, useField, wholeNumberIn } from "../ui/fields.tsx";
 import { topicView, useOpenView } from "../views/view-state.tsx";
 
 export interface NewTopicProps {
@@ -19,38 +20,28 @@ export interface NewTopicProps {
 export function NewTopicDialog({ like, panel, onClose }: NewTopicProps): ReactNode {
   const listed = useNamespaces().data ?? [];
   const [chosen, setNamespace] = useState(like.namespace);
-  const [nameText, setName] = useState(like.localName ?? "");
-  const [partitionsText, setPartitions] = useState("");
   const [isPersistent, setPersistent] = useState(like.isPersistent ?? true);
   const openView = useOpenView();
   const namespace = chosen || (listed.includes("public/default") ? undefined : listed[0]) || "public/default";
-  const [name, partitions] = [nameText.trim(), wholeNumberIn(partitionsText.trim() || "0")];
   const others = (useTopicsOf([namespace])[0]?.data ?? []).filter((other) => other.isPersistent === isPersistent);
   const taken = others.map(({ localName }) => localName);
-  const mistake = mistakeInTopic(name, partitions, taken) ?? mistakeInPartitions(partitions, 0);
+  const count = useField("", (text) => mistakeInPartitions(wholeNumberIn(text || "0"), 0));
+  const partitions = wholeNumberIn(count.value.trim() || "0");
+  const name = useField(like.localName ?? "", (text) => mistakeInTopic(text, partitions, taken));
   const domain = isPersistent ? "persistent" : "non-persistent";
-  const topic = mistake === undefined ? parseTopic(`${domain}://${namespace}/${name}`) : undefined;
+  const topic =
+    (name.mistake ?? count.mistake) ? undefined : parseTopic(`${domain}://${namespace}/${name.value.trim()}`);
+  const preview = usePreview(topic && { text: effectText(topic, partitions), change: createTopic(topic, partitions) });
+  const open = (): void => topic && openView(topicView(topic, panel));
+  const namespaces = [...new Set([...listed, namespace])];
   return (
-    <Confirm
-      title="New topic"
-      effect={topic === undefined ? mistake : effectText(topic, partitions)}
-      verb="Create the topic"
-      {...(topic && { ...createTopic(topic, partitions), onDone: () => openView(topicView(topic, panel)) })}
-      onClose={onClose}
-    >
-      <div className="fields">
-        <SelectField
-          label="Namespace"
-          value={namespace}
-          onChange={setNamespace}
-          choices={[...new Set([...listed, namespace])].map((own) => [own, own])}
-        />
-        <TextField label="Name" isFirst value={nameText} onChange={setName} />
-        <TextField label="Partitions" isNumber placeholder="none" value={partitionsText} onChange={setPartitions} />
-        <CheckField isChecked={isPersistent} onChange={setPersistent}>
-          Store its messages
-        </CheckField>
-      </div>
+    <Confirm title="New topic" preview={preview} verb="Create the topic" onDone={open} onClose={onClose}>
+      <SelectField label="Namespace" value={namespace} onChange={setNamespace} choices={namespaces} />
+      <TextField label="Name" isFirst {...name} />
+      <TextField label="Partitions" isNumber placeholder="none" {...count} />
+      <CheckField isChecked={isPersistent} onChange={setPersistent}>
+        Store its messages
+      </CheckField>
     </Confirm>
   );
 }

@@ -1,55 +1,27 @@
 import { parseTopic } from "@pulsewire/workbench/topics/topic-name";
-import { type FormEvent, type ReactNode, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { problemOf } from "../cluster/access/problem.ts";
+import type { ReactNode } from "react";
+import { type Task, useAction } from "../cluster/access/use-action.ts";
 import { useAnswer, useRefresh } from "../cluster/access/use-answer.ts";
 import { openByName, useTenants } from "../cluster/topics/use-tenants.ts";
+import { TextField, useField } from "../ui/fields.tsx";
+import { Form } from "../ui/form.tsx";
 import { SignInAgain } from "../ui/loaded.tsx";
 import { useViewState } from "../views/view-state.tsx";
 
 /** Lets a role that may not list tenants name its own. Shows nothing to other roles. */
 export function OwnTenants(): ReactNode {
-  const cluster = useCluster();
-  const refresh = useRefresh();
   const { data } = useTenants();
-  const [name, setName] = useState("");
-  const [problem, setProblem] = useState<string>();
+  const name = useField("", (text) => (text === "" ? "Enter a name." : undefined));
+  const action = useAction();
   if (data?.refusal === undefined) return null;
-  const open = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
-    if (name.trim() === "") return;
-    try {
-      await openByName(cluster, name.trim());
-      setName("");
-      setProblem(undefined);
-      refresh();
-    } catch (error) {
-      setProblem(problemOf(error).message);
-    }
-  };
+  const run: Task["run"] = (cluster) => openByName(cluster, name.value.trim());
   return (
     <details className="card" open={data.names.length === 0}>
       <summary>Your role may not list all tenants. Open yours by its name</summary>
-      <form className="form" onSubmit={open}>
+      <Form action={action} verb="Open" task={{ run }} buttons={<SignInAgain />}>
         <p className="soft">{data.refusal}</p>
-        <div className="row">
-          <input
-            aria-label="Tenant or namespace"
-            placeholder="acme or acme/shop"
-            value={name}
-            onChange={({ target }) => setName(target.value)}
-          />
-          <button type="submit" className="main">
-            Open
-          </button>
-          <SignInAgain />
-        </div>
-        {problem !== undefined && (
-          <p className="bad" role="alert">
-            {problem}
-          </p>
-        )}
-      </form>
+        <TextField label="Tenant or namespace" placeholder="acme or acme/shop" {...name} />
+      </Form>
     </details>
   );
 }

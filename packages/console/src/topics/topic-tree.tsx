@@ -5,6 +5,7 @@ import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useRef
 import { useLetterCount } from "../cluster/messages/use-letters.ts";
 import { backlogOf, useTopic } from "../cluster/topics/use-topic.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
+import { CheckField } from "../ui/fields.tsx";
 import { shortCount } from "../ui/format.ts";
 import { useMarked, useSetting } from "../views/settings.ts";
 import { topicView, useOpenView, useViewState, ViewLink } from "../views/view-state.tsx";
@@ -34,14 +35,9 @@ export function TopicTree(): ReactNode {
       <nav className="tree-frame" aria-label="Topics">
         <Lines rows={rows} />
       </nav>
-      <label className="check">
-        <input
-          type="checkbox"
-          checked={system === "shown"}
-          onChange={(e) => setSystem(e.target.checked ? "shown" : "hidden")}
-        />
+      <CheckField isChecked={system === "shown"} onChange={(isShown) => setSystem(isShown ? "shown" : "hidden")}>
         Show system topics
-      </label>
+      </CheckField>
     </>
   );
 }
@@ -71,7 +67,8 @@ function SearchField({ value, onChange, onEnter }: SearchFieldProps): ReactNode 
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     const focus = (event: globalThis.KeyboardEvent): void => {
-      const isTyping = (event.target as HTMLElement).closest("input, textarea, select, [contenteditable]") !== null;
+      const isTyping =
+        (event.composedPath()[0] as HTMLElement).closest("input, textarea, select, [contenteditable]") !== null;
       if (event.key !== "/" || event.ctrlKey || event.metaKey || isTyping) return;
       event.preventDefault();
       field.current?.focus();

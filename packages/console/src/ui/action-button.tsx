@@ -1,39 +1,30 @@
-import { type ReactNode, useState } from "react";
-import { problemOf } from "../cluster/access/problem.ts";
+import type { ReactNode } from "react";
+import { type Task, useAction } from "../cluster/access/use-action.ts";
+import { RunStatus } from "./run-status.tsx";
 
 interface ActionButtonProps {
-  /** Starts the action. The button shows an error if it rejects. */
-  action: () => Promise<unknown>;
+  action: Task["run"];
+  /** Closes the button's dialog after a success. */
+  onDone?: () => void;
   children: ReactNode;
   isMain?: boolean;
   isDisabled?: boolean;
 }
 
-/** A button that is busy until its action has ended, and shows why it failed. */
-export function ActionButton({ action, children, isMain = false, isDisabled = false }: ActionButtonProps): ReactNode {
-  const [isBusy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<string>();
-  const run = async (): Promise<void> => {
-    setBusy(true);
-    setFailure(undefined);
-    try {
-      await action();
-    } catch (error) {
-      setFailure(problemOf(error).message);
-    } finally {
-      setBusy(false);
-    }
-  };
+/** A button for an action whose success shows on the page. It is busy until the end, and shows why the action failed. */
+export function ActionButton({ action, onDone, children, isMain, isDisabled }: ActionButtonProps): ReactNode {
+  const { run, start } = useAction(onDone);
   return (
     <>
-      <button type="button" className={isMain ? "main" : ""} disabled={isBusy || isDisabled} onClick={() => void run()}>
+      <button
+        type="button"
+        className={isMain ? "main" : ""}
+        disabled={run?.state === "running" || isDisabled}
+        onClick={({ currentTarget }) => start(currentTarget.textContent, { run: action })}
+      >
         {children}
       </button>
-      {failure !== undefined && (
-        <span className="bad" role="alert">
-          {failure}
-        </span>
-      )}
+      {run?.state === "failed" && <RunStatus run={run} />}
     </>
   );
 }

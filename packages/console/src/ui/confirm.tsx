@@ -1,65 +1,59 @@
 import type { ReactNode } from "react";
-import type { Cluster } from "../cluster/access/cluster.ts";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { problemOf } from "../cluster/access/problem.ts";
-import { type Answer, useRefresh } from "../cluster/access/use-answer.ts";
+import { useAction } from "../cluster/access/use-action.ts";
+import type { Preview } from "../cluster/access/use-preview.ts";
 import { commandLine } from "../cluster/changes/change.ts";
-import { ActionButton } from "./action-button.tsx";
 import { CopyButton } from "./copy-button.tsx";
 import { Dialog } from "./dialog.tsx";
+import { TextField, useField } from "./fields.tsx";
+import { Form } from "./form.tsx";
 
 interface ConfirmProps {
   title: string;
-  effect: ReactNode;
+  preview: Preview;
   verb: string;
-  /** Undefined until the effect is known, which disables the button. */
-  run?: ((cluster: Cluster) => Promise<void>) | undefined;
-  /** The arguments of the command that does the same. */
-  command?: readonly string[] | undefined;
-  /** Shown below the effect, such as several commands. */
-  footer?: ReactNode;
-  /** Called after the action has succeeded. */
+  /** What the user types to accept an unknown loss. Default: the title. */
+  name?: string;
+  /** Commands to show in place of the change's own. */
+  commands?: readonly (readonly string[])[];
+  /** Called after the change has succeeded, unless the user has closed the dialog. */
   onDone?: () => void;
   onClose: () => void;
   children?: ReactNode;
 }
 
-/** Says what an action does, and runs it once the user confirms it. */
-export function Confirm({
-  title,
-  effect,
-  verb,
-  run,
-  command,
-  footer,
-  onDone,
-  onClose,
-  children,
-}: ConfirmProps): ReactNode {
-  const cluster = useCluster();
-  const refresh = useRefresh();
-  const act = async (): Promise<void> => {
-    await run?.(cluster);
+/** Says what a change does, and runs it once the user confirms it. Closing the dialog does not stop the change. */
+export function Confirm(props: ConfirmProps): ReactNode {
+  const { title, preview, verb, name = title, onDone, onClose, children } = props;
+  const { text, change, loss } = preview;
+  const { commands = change?.command === undefined ? [] : [change.command] } = props;
+  const action = useAction(() => {
     onClose();
     onDone?.();
-    refresh();
-  };
+  });
+  const typed = useField("");
+  const needsName = change !== undefined && loss === "unknown";
+  const state = action.run?.state;
+  const isEnabled = state !== "stopped" && (!needsName || typed.value.trim() === name.trim());
+  const close = (
+    <button type="button" onClick={onClose}>
+      {state === "running" ? "Continue in the background" : state === "stopped" ? "Done" : "Cancel"}
+    </button>
+  );
   return (
     <Dialog title={title} onClose={onClose}>
-      {children}
-      <p className="effect" aria-live="polite">
-        {effect}
-      </p>
-      {command !== undefined && <Command args={command} />}
-      {footer}
-      <div className="row end">
-        <button type="button" onClick={onClose}>
-          Cancel
-        </button>
-        <ActionButton isMain isDisabled={run === undefined} action={act}>
-          {verb}
-        </ActionButton>
-      </div>
+      <Form {...{ action, title, verb }} task={isEnabled ? change : undefined} isLoss={!!loss} buttons={close}>
+        <fieldset className="plain" disabled={state === "running" || state === "stopped"}>
+          {children}
+          <p className="effect" aria-live="polite">
+            {text}
+          </p>
+          {needsName && <TextField label={`Type ${name} to confirm`} {...typed} />}
+        </fieldset>
+        {commands.map((args) => (
+          <Command key={args.join(" ")} args={args} />
+        ))}
+      </Form>
     </Dialog>
   );
 }
@@ -80,10 +74,4 @@ export function Command({ args }: { args: readonly string[] }): ReactNode {
       </pre>
     </div>
   );
-}
-
-/** Returns the text for an effect, or says why it is not known. */
-export function previewOf<T>({ data, error }: Answer<T>, textOf: (effect: T) => string): string {
-  if (error !== null) return problemOf(error).message;
-  return data === undefined ? "Computing the effect …" : textOf(data);
 }

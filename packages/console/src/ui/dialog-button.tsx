@@ -6,15 +6,22 @@ interface DialogButtonProps {
   /** The name for screen readers, if the text alone is ambiguous. */
   label?: string;
   isMain?: boolean;
+  isDisabled?: boolean;
   children: ReactNode;
 }
 
 /** A button that opens a dialog. */
-export function DialogButton({ dialog, label, isMain = false, children }: DialogButtonProps): ReactNode {
+export function DialogButton({ dialog, label, isMain, isDisabled, children }: DialogButtonProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button type="button" className={isMain ? "main" : ""} aria-label={label} onClick={() => setOpen(true)}>
+      <button
+        type="button"
+        className={isMain ? "main" : ""}
+        aria-label={label}
+        disabled={isDisabled}
+        onClick={() => setOpen(true)}
+      >
         {children}
       </button>
       <Suspense>{isOpen && dialog(() => setOpen(false))}</Suspense>

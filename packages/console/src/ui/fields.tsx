@@ -1,37 +1,18 @@
-import { type ReactNode, useId } from "react";
+import { type ChangeEvent, type InputHTMLAttributes, type ReactNode, useId, useState } from "react";
+import { afterEdit, withPlainBreaks } from "./line-breaks.ts";
 
-interface FieldProps {
-  label: string;
-  value: string;
-  onChange: (value: string) => void;
+/** The text of a field as the user has typed it. Nothing writes a parsed value back. */
+export interface Field {
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  /** What is wrong with the text. It appears at the field, and stops the form. */
+  readonly mistake?: string | undefined;
 }
 
-/** A line of text with its label. */
-export function TextField({ label, value, onChange, ...rest }: FieldProps & TextOptions): ReactNode {
-  const id = useId();
-  const { placeholder, isNumber = false, isFirst = false } = rest;
-  return (
-    <div className="field">
-      <label htmlFor={id}>{label}</label>
-      <input
-        id={id}
-        inputMode={isNumber ? "numeric" : "text"}
-        autoComplete="off"
-        spellCheck={false}
-        data-first={isFirst || undefined}
-        placeholder={placeholder}
-        value={value}
-        onChange={({ target }) => onChange(target.value)}
-      />
-    </div>
-  );
-}
-
-interface TextOptions {
-  placeholder?: string;
-  isNumber?: boolean;
-  /** Whether the field gets the focus when its dialog opens. */
-  isFirst?: boolean;
+/** @param mistakeIn Gets the text without its outer spaces. */
+export function useField(initial: string, mistakeIn?: (text: string) => string | undefined): Field {
+  const [value, onChange] = useState(initial);
+  return { value, onChange, mistake: mistakeIn?.(value.trim()) };
 }
 
 /** Returns the whole number that a user has typed, or `NaN`. */
@@ -39,16 +20,67 @@ export function wholeNumberIn(text: string): number {
   return /^\d+$/.test(text.trim()) ? Number(text) : Number.NaN;
 }
 
-type Choices = readonly (readonly [value: string, title: string])[];
+interface TextFieldProps
+  extends Field,
+    Pick<InputHTMLAttributes<Element>, "type" | "step" | "placeholder" | "disabled"> {
+  label: string;
+  /** What the field expects. */
+  hint?: string | undefined;
+  /** The number of lines. Default: one, unless the first text has line breaks, which an `input` would drop. */
+  rows?: number | undefined;
+  isNumber?: boolean;
+  /** Whether the field gets the focus when its dialog opens. */
+  isFirst?: boolean;
+  /** Shown beside the text, such as a unit. */
+  children?: ReactNode;
+}
 
-/** A choice with its label. */
-export function SelectField({ label, value, onChange, choices }: FieldProps & { choices: Choices }): ReactNode {
+export function TextField(props: TextFieldProps): ReactNode {
+  const { label, value, onChange, mistake, hint, rows, isNumber, isFirst, children, ...attributes } = props;
   const id = useId();
+  const [hasLines] = useState(rows !== undefined || /[\r\n]/.test(value));
+  const Control = hasLines ? "textarea" : "input";
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      <div>
+        <Control
+          {...attributes}
+          {...(hasLines && { rows, className: "mono" })}
+          id={id}
+          ref={(control: HTMLInputElement | HTMLTextAreaElement | null) => control?.setCustomValidity(mistake ?? "")}
+          aria-describedby={`${id}n`}
+          aria-invalid={mistake !== undefined}
+          inputMode={isNumber ? "numeric" : undefined}
+          autoComplete="off"
+          spellCheck={false}
+          data-first={isFirst || undefined}
+          value={withPlainBreaks(value)}
+          onChange={({ target }: ChangeEvent<{ value: string }>) => onChange(afterEdit(value, target.value))}
+        />
+        {children}
+      </div>
+      <small id={`${id}n`} className={mistake === undefined || value === "" ? "soft" : "bad"} aria-live="polite">
+        {mistake ?? hint}
+      </small>
+    </div>
+  );
+}
+
+interface SelectFieldProps extends Field {
+  label: string;
+  /** The values, or pairs of a value and its title. */
+  choices: readonly (string | readonly [value: string, title: string])[];
+}
+
+export function SelectField({ label, value, onChange, choices }: SelectFieldProps): ReactNode {
+  const id = useId();
+  const pairs = choices.map((choice) => (typeof choice === "string" ? [choice, choice] : choice));
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
       <select id={id} value={value} onChange={({ target }) => onChange(target.value)}>
-        {choices.map(([own, title]) => (
+        {pairs.map(([own, title]) => (
           <option key={own} value={own}>
             {title}
           </option>
@@ -61,13 +93,16 @@ export function SelectField({ label, value, onChange, choices }: FieldProps & { 
 interface CheckFieldProps {
   isChecked: boolean;
   onChange: (isChecked: boolean) => void;
+  /** The name of a group of which only one can be checked. */
+  group?: string;
   children: ReactNode;
 }
 
-export function CheckField({ isChecked, onChange, children }: CheckFieldProps): ReactNode {
+export function CheckField({ isChecked, onChange, group, children }: CheckFieldProps): ReactNode {
+  const type = group === undefined ? "checkbox" : "radio";
   return (
-    <label className="tick">
-      <input type="checkbox" checked={isChecked} onChange={({ target }) => onChange(target.checked)} />
+    <label className="check">
+      <input type={type} name={group} checked={isChecked} onChange={({ target }) => onChange(target.checked)} />
       {children}
     </label>
   );

@@ -1,30 +1,37 @@
+import type { EditorView } from "@codemirror/view";
+import { parseJson } from "@pulsewire/schemas";
 import { type ReactNode, useEffect, useRef } from "react";
-import { onDemandEditor } from "./load-editor.ts";
+import type { Field } from "./fields.tsx";
 
-interface JsonEditorProps {
-  label: string;
-  value: string;
-  onChange: (value: string) => void;
+export function mistakeInJson(text: string): string | undefined {
+  try {
+    parseJson(text);
+    return undefined;
+  } catch (error) {
+    return `This is not valid JSON: ${(error as Error).message}`;
+  }
 }
 
-/** An editor for JSON. Shows a plain text field until its code is loaded. */
-export function JsonEditor({ label, value, onChange }: JsonEditorProps): ReactNode {
+/** An editor for JSON, whose code is loaded on demand. It starts with `value`, and owns its text from then on. */
+export function JsonEditor({ label, value, onChange, mistake }: Field & { label: string }): ReactNode {
   const frame = useRef<HTMLDivElement>(null);
   const latest = useRef({ value, onChange });
   latest.current = { value, onChange };
-  const editor = useRef<Awaited<ReturnType<typeof onDemandEditor>>>(undefined);
   useEffect(() => {
-    let isShown = true;
-    void onDemandEditor(frame.current as HTMLDivElement, label, latest).then((opened) => {
-      if (isShown) editor.current = opened;
-      else opened.close();
-    });
-    return () => {
-      isShown = false;
-      editor.current?.close();
-      editor.current = undefined;
-    };
+    const parent = frame.current as HTMLDivElement;
+    // The styles of the editor are in a shadow tree, because the server does not allow pages to add styles to themselves.
+    const root = parent.shadowRoot ?? parent.attachShadow({ mode: "open" });
+    const opening: Promise<EditorView> = import("./code-mirror.ts").then(({ createEditor }) =>
+      createEditor(root, label, latest.current.value, (text) => latest.current.onChange(text)),
+    );
+    return () => void opening.then((view) => view.destroy());
   }, [label]);
-  useEffect(() => editor.current?.show(value), [value]);
-  return <div className="editor" ref={frame} />;
+  return (
+    <div className="field">
+      <div className="editor" ref={frame} />
+      <small className="bad" aria-live="polite">
+        {mistake}
+      </small>
+    </div>
+  );
 }

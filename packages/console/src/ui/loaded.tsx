@@ -1,7 +1,10 @@
-import { type ReactNode, useId, useState } from "react";
+import type { ReactNode } from "react";
 import { useSignIn } from "../cluster/access/cluster-context.tsx";
 import { problemOf } from "../cluster/access/problem.ts";
+import { useAction } from "../cluster/access/use-action.ts";
 import type { Answer } from "../cluster/access/use-answer.ts";
+import { TextField, useField } from "./fields.tsx";
+import { Form } from "./form.tsx";
 import { Loading, Notice } from "./notice.tsx";
 
 interface LoadedProps<T> {
@@ -61,24 +64,14 @@ export function SignInAgain(): ReactNode {
 
 function SignIn({ reason }: { reason: string }): ReactNode {
   const signIn = useSignIn();
-  const [token, setToken] = useState("");
-  const id = useId();
+  const token = useField("", (text) => (/^[ -~]+$/.test(text) ? undefined : "Enter a token."));
+  const action = useAction();
   return (
     <Notice title="This cluster needs a token">
       <p>{reason}</p>
-      <form
-        className="row"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (token.trim() !== "") signIn(token.trim());
-        }}
-      >
-        <label htmlFor={id}>Token</label>
-        <input id={id} type="password" autoComplete="off" value={token} onChange={(e) => setToken(e.target.value)} />
-        <button type="submit" className="main">
-          Sign in
-        </button>
-      </form>
+      <Form action={action} verb="Sign in" task={{ run: async () => signIn(token.value.trim()) }}>
+        <TextField label="Token" type="password" {...token} />
+      </Form>
       <p className="soft">The token stays in this tab. Create one with “pulsewire token create”.</p>
     </Notice>
   );

@@ -1,7 +1,9 @@
 import { toHex } from "@pulsewire/runtime/hex";
 import { formatBytes, formatCount } from "@pulsewire/runtime/units";
-import { type Content, jsonOf } from "@pulsewire/workbench/messages/seen-message";
-import { type ReactNode, useState } from "react";
+import { compact } from "@pulsewire/workbench/messages/json-source";
+import { editableText } from "@pulsewire/workbench/messages/outgoing";
+import { type SeenMessage, textOf } from "@pulsewire/workbench/messages/seen-message";
+import { type ReactNode, useMemo, useState } from "react";
 
 /** Number of characters or bytes that are shown at first. */
 const FIRST_TEXT = 4000;
@@ -10,13 +12,17 @@ const FIRST_BYTES = 512;
 /** Longer texts are not coloured, because that needs an element for each part. */
 const COLOURED_MAX = 50_000;
 
-interface PayloadProps {
-  data: Uint8Array;
-  content: Content;
+/** Returns the beginning of a message's content for a list. */
+export function lineOf(message: SeenMessage): string {
+  const line = textOf(message).slice(0, 300);
+  // The decoded value has a large number as a string. Reading the payload again is slower, and therefore the exception.
+  const hasLargeNumber = message.content.kind === "value" && /\d{16}|Infinity/.test(line);
+  return hasLargeNumber ? compact(editableText(message)).slice(0, 300) : line;
 }
 
 /** The payload of a message as a value, a text or bytes. Shows only the beginning of large ones at first. */
-export function Payload({ data, content }: PayloadProps): ReactNode {
+export function Payload({ message }: { message: SeenMessage }): ReactNode {
+  const { data, content } = message;
   const canRead = content.kind === "value" || content.kind === "text";
   const [isHex, setHex] = useState(!canRead);
   if (content.kind === "nothing") return <p className="soft">This message has no value.</p>;
@@ -33,14 +39,15 @@ export function Payload({ data, content }: PayloadProps): ReactNode {
           </button>
         )}
       </div>
-      {isHex ? <Bytes data={data} /> : <Text content={content} />}
+      {isHex ? <Bytes data={data} /> : <Text message={message} />}
     </div>
   );
 }
 
-function Text({ content }: { content: Content }): ReactNode {
+function Text({ message }: { message: SeenMessage }): ReactNode {
+  const { content } = message;
   const [shown, setShown] = useState(FIRST_TEXT);
-  const text = content.kind === "value" ? jsonOf(content.value, 2) : content.kind === "text" ? content.text : "";
+  const text = useMemo(() => (message.content.kind === "value" ? editableText : textOf)(message), [message]);
   const part = text.slice(0, shown);
   return (
     <>

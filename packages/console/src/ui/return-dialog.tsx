@@ -3,12 +3,10 @@ import type { LetterGroup } from "@pulsewire/workbench/letters/open-letters";
 import type { Returning } from "@pulsewire/workbench/letters/return-letters";
 import type { Destination } from "@pulsewire/workbench/letters/way-back";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import type { ReactNode } from "react";
 import { pageClock } from "../cluster/access/page-clock.ts";
-import { useRefresh } from "../cluster/access/use-answer.ts";
-import { ActionButton } from "./action-button.tsx";
-import { Command } from "./confirm.tsx";
-import { Dialog } from "./dialog.tsx";
+import { type Change, type Effect, usePreview } from "../cluster/access/use-preview.ts";
+import { Confirm } from "./confirm.tsx";
 import { LISTED_MAX, useWayBack } from "./way-back.tsx";
 
 /** Letters to return or dismiss, as they were when the user chose them. */
@@ -29,50 +27,38 @@ interface ReturnDialogProps {
   onClose: () => void;
 }
 
-/** Says where letters go, and returns or dismisses them once the user confirms it. Closing the dialog stops that. */
+/** Says where letters go, and returns or dismisses them once the user confirms it. */
 export function ReturnDialog({ topic, plan, onClose }: ReturnDialogProps): ReactNode {
   const { groups, dismisses, areCopies, run } = plan;
-  const refresh = useRefresh();
-  const [phase, setPhase] = useState<"asking" | "running" | "stopped">("asking");
-  const [done, setDone] = useState(0);
-  const running = useRef<AbortController>(null);
-  const stop = (): void => running.current?.abort();
-  useEffect(() => () => running.current?.abort(), []);
-  const way = useWayBack(topic, groups, { areCopies, enabled: !dismisses && phase === "asking" });
+  const way = useWayBack(topic, groups, areCopies);
   const total = groups.reduce((sum, { letters }) => sum + letters, 0);
-  const act = async (): Promise<void> => {
-    running.current = new AbortController();
-    const { signal } = running.current;
-    setPhase("running");
-    try {
-      await run({ clock: pageClock, to: way.to, signal, onReturned: (letters) => setDone((sum) => sum + letters) });
-    } finally {
-      setPhase(signal.aborted ? "stopped" : "asking");
-      refresh();
-    }
-    if (!signal.aborted) onClose();
+  const change: Change = {
+    canStop: total > 1,
+    async run(_cluster, signal, report) {
+      let done = 0;
+      const progress = (): string =>
+        `${dismisses ? "Dismissed" : "Returned"} ${formatCount(done)} of ${counted(total, "letter")}.`;
+      const onReturned = (letters: number): void => {
+        done += letters;
+        report(progress());
+      };
+      await run({ clock: pageClock, to: way.to, signal, onReturned });
+      if (signal.aborted) report(`${progress()} The others stay open.`);
+    },
   };
-  const progress = `${dismisses ? "Dismissed" : "Returned"} ${formatCount(done)} of ${counted(total, "letter")}.`;
+  const dismissal: Effect = { text: dismissalOf(groups, total), change, loss: "counted" };
+  const preview = usePreview(dismisses ? dismissal : way.question(change));
+  const verb = dismisses ? "Dismiss" : "Return";
   return (
-    <Dialog title={dismisses ? "Dismiss dead letters" : "Return dead letters"} onClose={onClose}>
-      {!dismisses && phase === "asking" && way.fields}
-      <p className="effect" aria-live="polite">
-        {dismisses ? dismissalOf(groups, total) : way.effect}
-      </p>
-      {phase === "asking" &&
-        commandsOf(topic, plan, way.to).map((args) => <Command key={args.join(" ")} args={args} />)}
-      {(phase !== "asking" || done > 0) && (
-        <p role="status">{phase === "stopped" ? `Stopped. ${progress} The others stay open.` : progress}</p>
-      )}
-      <div className="row end">
-        <button type="button" onClick={phase === "running" ? stop : onClose}>
-          {{ asking: "Cancel", running: "Stop", stopped: "Done" }[phase]}
-        </button>
-        <ActionButton isMain isDisabled={phase === "stopped" || !(dismisses || way.isReady)} action={act}>
-          {dismisses ? "Dismiss" : "Return"} {counted(total, "letter")}
-        </ActionButton>
-      </div>
-    </Dialog>
+    <Confirm
+      title={`${verb} dead letters`}
+      preview={preview}
+      verb={`${verb} ${counted(total, "letter")}`}
+      commands={preview.change ? commandsOf(topic, plan, way.to) : []}
+      onClose={onClose}
+    >
+      {!dismisses && way.fields}
+    </Confirm>
   );
 }
 

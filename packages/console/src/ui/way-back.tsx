@@ -4,9 +4,8 @@ import type { LetterGroup } from "@pulsewire/workbench/letters/open-letters";
 import { type Destination, effectOfReturn, findWayBack } from "@pulsewire/workbench/letters/way-back";
 import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
-import { useAnswer } from "../cluster/access/use-answer.ts";
-import { previewOf } from "./confirm.tsx";
-import { SelectField, TextField } from "./fields.tsx";
+import type { Change, Question } from "../cluster/access/use-preview.ts";
+import { SelectField, TextField, useField } from "./fields.tsx";
 
 /** Number of subscriptions whose effects or commands a dialog lists. */
 export const LISTED_MAX = 5;
@@ -21,56 +20,42 @@ const CHOICES = [
 export interface ChosenWay {
   /** Undefined for the retry topics. */
   readonly to: Destination | undefined;
-  /** False while the name of another topic is missing. */
-  readonly isComplete: boolean;
-  /** Whether the letters can go there. */
-  readonly isReady: boolean;
-  /** Who receives the letters, or why they cannot go there. */
-  readonly effect: string;
+  /** Asks who receives the letters, or why they cannot go there. Undefined while the name of a topic is invalid. */
+  question(change?: Change): Question<string[]> | undefined;
   readonly fields: ReactNode;
 }
 
-interface WayOptions {
-  /** Whether the letters are in their retry topic already. */
-  readonly areCopies?: boolean | undefined;
-  /** Whether to go on asking the cluster. */
-  readonly enabled: boolean;
-}
-
 /**
- * Lets the user choose where letters go, and asks the cluster what happens to them there.
+ * Lets the user choose where letters go.
  * @param topic The topic that has the letters. A short name is in its namespace.
+ * @param areCopies Whether the letters are in their retry topic already.
  */
-export function useWayBack(topic: TopicRef, groups: readonly LetterGroup[], options: WayOptions): ChosenWay {
-  const choices = CHOICES.slice(options.areCopies ? 1 : 0);
-  const [choice, setChoice] = useState<string>(options.areCopies ? "source" : "retry");
-  const [typed, setTyped] = useState("");
-  const text = typed.trim();
-  const named = text === "" ? undefined : parseTopic(text.includes("/") ? text : `${topic.namespace}/${text}`);
-  const to = choice === "other" ? named : choice === "source" ? "source" : undefined;
-  const isComplete = choice !== "other" || named !== undefined;
-  const answer = useAnswer(
-    ["way-back", topic.name, groups, choice, to],
-    (cluster) =>
-      each(groups, async (group) => {
-        const way = await findWayBack(cluster, group, [topic.name], to);
-        return effectOfReturn(way, group, counted(group.letters, "dead letter"));
-      }),
-    { everyMs: 2000, enabled: options.enabled && isComplete },
-  );
+export function useWayBack(topic: TopicRef, groups: readonly LetterGroup[], areCopies = false): ChosenWay {
+  const [choice, setChoice] = useState<string>(areCopies ? "source" : "retry");
+  const other = useField("", (text) => (topicBeside(topic, text) ? undefined : "Enter the name of a topic."));
+  const to = choice === "other" ? topicBeside(topic, other.value) : choice === "source" ? "source" : undefined;
+  const read: Question<string[]>["read"] = (cluster) =>
+    each(groups, async (group) => {
+      const way = await findWayBack(cluster, group, [topic.name], to);
+      return effectOfReturn(way, group, counted(group.letters, "dead letter"));
+    });
+  const question: ChosenWay["question"] = (change) => {
+    if (choice === "other" && to === undefined) return undefined;
+    return { inputs: [groups, to], read, describe: (effects) => ({ text: listed(effects), change }) };
+  };
   const fields = (
     <>
-      <SelectField label="Send to" value={choice} onChange={setChoice} choices={choices} />
-      {choice === "other" && <TextField label="Topic" value={typed} onChange={setTyped} />}
+      <SelectField label="Send to" value={choice} onChange={setChoice} choices={CHOICES.slice(areCopies ? 1 : 0)} />
+      {choice === "other" && <TextField label="Topic" {...other} />}
     </>
   );
-  return {
-    to,
-    isComplete,
-    isReady: isComplete && answer.data !== undefined && answer.error === null,
-    effect: isComplete ? previewOf(answer, listed) : "Enter the name of a topic.",
-    fields,
-  };
+  return { to, question, fields };
+}
+
+/** Parses the name of a topic that the user has typed. A short name is in the namespace of another topic. */
+export function topicBeside({ namespace }: TopicRef, typed: string): TopicRef | undefined {
+  const text = typed.trim();
+  return text === "" ? undefined : parseTopic(text.includes("/") ? text : `${namespace}/${text}`);
 }
 
 function listed(effects: readonly string[]): string {

@@ -1,6 +1,6 @@
 import { isLetterTopic, shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 
 /** The state of a view, as the URL contains it. */
 export type ViewState = Readonly<Record<string, string | undefined>>;
@@ -33,11 +33,16 @@ function readable(value: string): string {
 export function useViewState(name: string, byDefault = ""): [value: string, change: (value: string) => void] {
   const state = useWholeViewState();
   const navigate = useNavigate();
-  const change = (value: string): void => {
+  // The URL changes later than the keystroke. A field that got its old text back meanwhile would lose its caret.
+  const [pending, setPending] = useState<{ value: string }>();
+  const change = async (value: string): Promise<void> => {
+    const own = { value };
+    setPending(own);
     const search = (before: ViewState): ViewState => ({ ...before, [name]: value === byDefault ? undefined : value });
-    void navigate({ to: ".", search: search as never, replace: true });
+    await navigate({ to: ".", search: search as never, replace: true });
+    setPending((latest) => (latest === own ? undefined : latest));
   };
-  return [state[name] ?? byDefault, change];
+  return [pending?.value ?? state[name] ?? byDefault, (value) => void change(value)];
 }
 
 export function useWholeViewState(): ViewState {

@@ -23,15 +23,26 @@ export function fromJsonLines(file: Uint8Array, name: string): NumberedLine[] {
   });
 }
 
+export interface ImportOptions {
+  /** Stops before the next message is sent. */
+  readonly signal?: AbortSignal;
+  /** Called now and then with the number of messages that the broker has confirmed. */
+  readonly onProgress?: (sent: number) => void;
+}
+
+/** Number of messages between two reports of the progress. */
+const PROGRESS_STEP = 500;
+
 /**
- * Sends the messages of a file in order, and resolves with notices about their schemas. Rejects with an error that names
- * the line. Sends nothing if a value does not fit.
+ * Sends the messages of a file in order, and resolves with their number and with notices about their schemas. Rejects with
+ * an error that names the line. Sends nothing if a value does not fit.
  */
 export async function importLines(
   cluster: Cluster,
   topic: TopicRef,
   lines: readonly NumberedLine[],
-): Promise<string[]> {
+  { signal, onProgress }: ImportOptions = {},
+): Promise<{ sent: number; notices: string[] }> {
   const notices: string[] = [];
   await using sender = await TopicSender.open(cluster, topic.name);
   const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
@@ -45,8 +56,15 @@ export async function importLines(
       throw failed(number, error);
     }
   }
-  for (const { number, message } of messages) if (sender.failure === undefined) await sender.send(message, number);
+  for (const [index, { number, message }] of messages.entries()) {
+    if (index % PROGRESS_STEP === 0) {
+      await sender.settled();
+      onProgress?.(sender.confirmed);
+    }
+    if (sender.failure !== undefined || signal?.aborted) break;
+    await sender.send(message, number);
+  }
   await sender.settled();
   if (sender.failure !== undefined) throw failed(sender.failure.number, sender.failure.error);
-  return notices;
+  return { sent: sender.confirmed, notices };
 }

@@ -1,4 +1,5 @@
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
+import { ifExists } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import {
   cursorOf,
@@ -19,13 +20,14 @@ export interface OpenEntries {
   readonly runs: readonly Run[];
 }
 
-/** Resolves with the unacknowledged entries, or with `undefined` if the partition lacks the subscription. */
+/** Resolves with the unacknowledged entries, or with `undefined` if the partition is missing or lacks the subscription. */
 export async function openEntries(
   { admin }: Cluster,
   name: string,
   subscription: string,
 ): Promise<OpenEntries | undefined> {
-  const stats = await admin.topics.internalStats(name);
+  const stats = await ifExists(admin.topics.internalStats(name));
+  if (stats === undefined) return undefined;
   const [sizes, cursor] = [ledgerSizes(stats), cursorOf(stats.cursors, subscription)];
   return cursor && { sizes, runs: openRuns(sizes, cursor) };
 }

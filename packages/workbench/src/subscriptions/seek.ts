@@ -1,8 +1,8 @@
 /** Counts what the move of a subscription repeats and drops, and moves it. */
 import type { PulsarAdmin } from "@pulsewire/client/admin";
-import { each } from "../admin/requests.ts";
+import { each, ifExists } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
-import { sumOf } from "../topics/contents.ts";
+import { readTopic, sumOf } from "../topics/contents.ts";
 import { entriesBefore } from "../topics/entries-before.ts";
 import { cursorOf, entriesIn, entriesOf, ledgerSizes, openRuns } from "../topics/positions.ts";
 import { partitionNames, type TopicRef } from "../topics/topic-name.ts";
@@ -41,23 +41,23 @@ export async function seekEffect(
   return { again: total("again"), skipped: total("skipped"), kept: total("kept") };
 }
 
-/** Resolves with `undefined` if the partition lacks the subscription. */
+/** Resolves with `undefined` if the partition is missing or lacks the subscription. */
 async function effectIn(
   admin: PulsarAdmin,
   name: string,
   subscription: string,
   target: SeekTarget,
 ): Promise<SeekEffect | undefined> {
-  const log = await admin.topics.internalStats(name);
-  const cursor = cursorOf(log.cursors, subscription);
-  if (cursor === undefined) return undefined;
+  const log = await ifExists(admin.topics.internalStats(name));
+  const cursor = log && cursorOf(log.cursors, subscription);
+  if (log === undefined || cursor === undefined) return undefined;
   const sizes = ledgerSizes(log);
   const ends = { earliest: 0, latest: entriesOf(sizes) };
   const start = typeof target === "number" ? await entriesBefore(admin, name, log, target) : ends[target];
   return effectAt({ sizes, runs: openRuns(sizes, cursor) }, start);
 }
 
-/** Moves a subscription on all partitions. */
+/** Moves a subscription on all partitions that have it. Brokers delete idle partitions, and keep the topic. */
 export async function seek(
   { admin }: Cluster,
   topic: TopicRef,
@@ -65,7 +65,9 @@ export async function seek(
   subscription: string,
   target: SeekTarget,
 ): Promise<void> {
-  // The cluster accepts a position only for a single partition.
-  const names = typeof target === "number" ? [topic.name] : partitionNames(topic, partitions);
+  const parts = (await readTopic(admin, topic.name, { partitions }))?.parts ?? [];
+  const own = parts.filter(({ stats }) => Object.hasOwn(stats.subscriptions, subscription));
+  // If no partition has the subscription, the cluster's answer says what is missing.
+  const names = own.length > 0 ? own.map(({ name }) => name) : partitionNames(topic, partitions);
   await each(names, (name) => admin.subscriptions.resetCursor(name, subscription, target));
 }

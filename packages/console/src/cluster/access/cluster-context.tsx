@@ -1,7 +1,7 @@
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from "react";
 import { Cluster } from "./cluster.ts";
-import { clusterUrl } from "./cluster-url.ts";
+import { clusterUrl, sessionKey } from "./cluster-url.ts";
 
 interface Connected {
   readonly cluster: Cluster;
@@ -11,33 +11,28 @@ interface Connected {
 
 const ClusterContext = createContext<Connected | undefined>(undefined);
 
-/** Returns the name of the token in the storage of the tab. Clusters below other paths of a proxy must not get it. */
-const tokenKey = (): string => `pulsewire.token ${clusterUrl()}`;
+// The pages ask again by themselves, also after an error. Requests to localhost work without a network.
+const QUERIES = { retry: false, networkMode: "always", staleTime: 1000 } as const;
 
-/** Connects the pages inside it to the cluster that serves the console. */
+/** Connects the pages inside it to the cluster that serves the console. Another token starts all of them afresh. */
 export function ClusterProvider({ children }: { children: ReactNode }): ReactNode {
-  const [token, setToken] = useState(() => sessionStorage.getItem(tokenKey()) ?? undefined);
-  const connected = useMemo((): Connected => {
+  const [token, setToken] = useState(() => sessionStorage.getItem(sessionKey("token")) ?? undefined);
+  const connected = useMemo(() => {
     const signIn = (next: string | undefined): void => {
-      if (next === undefined) sessionStorage.removeItem(tokenKey());
-      else sessionStorage.setItem(tokenKey(), next);
+      sessionStorage.removeItem(sessionKey("opened"));
+      if (next === undefined) sessionStorage.removeItem(sessionKey("token"));
+      else sessionStorage.setItem(sessionKey("token"), next);
       setToken(next);
     };
-    return { cluster: new Cluster(clusterUrl(), token), signIn };
+    const cache = new QueryClient({ defaultOptions: { queries: QUERIES } });
+    return { cluster: new Cluster(clusterUrl(), token), signIn, cache };
   }, [token]);
-  // Answers of one role must not be visible to another, so each has a cache of its own.
-  const queries = useMemo(() => newCache(connected.cluster), [connected]);
   useEffect(() => () => void connected.cluster.close().catch(() => undefined), [connected]);
   return (
-    <ClusterContext value={connected}>
-      <QueryClientProvider client={queries}>{children}</QueryClientProvider>
+    <ClusterContext key={token} value={connected}>
+      <QueryClientProvider client={connected.cache}>{children}</QueryClientProvider>
     </ClusterContext>
   );
-}
-
-function newCache(_: Cluster): QueryClient {
-  // The pages ask again by themselves, also after an error. Requests to localhost work without a network.
-  return new QueryClient({ defaultOptions: { queries: { retry: false, networkMode: "always", staleTime: 1000 } } });
 }
 
 function useConnected(): Connected {

@@ -8,6 +8,11 @@ export function clusterUrl(): string {
   return atStart;
 }
 
+/** Returns the name of what the tab remembers about the sign-in. Clusters below other paths of a proxy must not get it. */
+export function sessionKey(name: "token" | "opened"): string {
+  return `pulsewire.${name} ${clusterUrl()}`;
+}
+
 /** Returns the address at which a cluster accepts clients over WebSocket. */
 export function webSocketUrl(url: string): string {
   return `${url.replace(/^http/, "ws")}/ws/binary`;

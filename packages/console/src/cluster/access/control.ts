@@ -99,6 +99,16 @@ async function findPort(cluster: Cluster, url: string): Promise<void> {
   }
 }
 
+/** The entries that a consumer has received and not acknowledged. */
+export interface Held {
+  readonly consumer: string;
+  readonly entries: readonly string[];
+}
+
+export function readHeld(cluster: Cluster, topic: string, subscription: string): Promise<Held[]> {
+  return controlRequest(cluster, "GET", `/held?${new URLSearchParams({ topic, subscription })}`);
+}
+
 /** Returns the faults and the time of the cluster. `null` if the cluster does not have these. */
 export function useControl(everyMs = 1000): Answer<ControlState | null> {
   return useAnswer<ControlState | null>(["control"], (cluster, _, before) => readControl(cluster, before), {

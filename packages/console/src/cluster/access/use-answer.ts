@@ -11,9 +11,11 @@ export type Answer<T> = Pick<UseQueryResult<T>, "data" | "error" | "refetch" | "
 
 export interface AnswerOptions<T> {
   /** Time between two requests, in ms, which can depend on the answer. Default: the answer is requested once. */
-  everyMs?: number | ((data: T | undefined) => number);
+  everyMs?: number | ((data: T | undefined) => number) | undefined;
   /** Whether to ask at all. Default true. */
   enabled?: boolean;
+  /** Whether the answer is neither kept for later nor requested again when the tab gets the focus. Default false. */
+  isPrivate?: boolean;
 }
 
 /**
@@ -24,7 +26,7 @@ export interface AnswerOptions<T> {
 export function useAnswer<T>(
   key: readonly unknown[],
   read: (cluster: Cluster, signal: AbortSignal, before: T | undefined) => Promise<T>,
-  { everyMs, enabled = true }: AnswerOptions<T> = {},
+  { everyMs, enabled = true, isPrivate = false }: AnswerOptions<T> = {},
 ): Answer<T> {
   const cluster = useCluster();
   const cache = useQueryClient();
@@ -33,6 +35,7 @@ export function useAnswer<T>(
     queryKey: key,
     queryFn: ({ signal }) => read(cluster, signal, cache.getQueryData<T>(key)),
     enabled,
+    ...(isPrivate && { gcTime: 0, staleTime: Number.POSITIVE_INFINITY }),
     refetchInterval: ({ state }) => {
       if (state.status === "error") return RECOVERY_MS;
       return typeof everyMs === "function" ? everyMs(state.data) : (everyMs ?? false);

@@ -1,12 +1,4 @@
 import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
-import type { Cluster } from "../access/cluster.ts";
-
-/** A change of the cluster, and the command that does the same. */
-export interface Change {
-  /** The arguments of `pulsewire`, without the address of the cluster. */
-  readonly command: readonly string[];
-  run(cluster: Cluster): Promise<void>;
-}
 
 /** Returns the arguments of `pulsewire admin`. The name comes last, where it cannot be taken for an option. */
 export function adminCommand(group: string, action: string, name: string, ...options: readonly string[]): string[] {

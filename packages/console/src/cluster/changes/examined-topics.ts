@@ -8,7 +8,7 @@ import { scalableTopicsOf } from "../topics/scalable-topics.ts";
 import { topicsOf } from "../topics/use-topics.ts";
 
 /** Maximum number of topics and partitions that a preview examines. Each makes a broker load the topic. */
-export const EXAMINED_MAX = 200;
+const EXAMINED_MAX = 200;
 
 /** Resolves with the topics of namespaces, including scalable ones, apart from those for policies and transactions. */
 export async function usersTopics(cluster: Cluster, namespaces: readonly string[]): Promise<TopicRef[]> {
@@ -20,11 +20,16 @@ export async function usersTopics(cluster: Cluster, namespaces: readonly string[
   return [...regular.flat().filter(({ localName }) => !/^__(change_events|transaction_)/.test(localName)), ...scalable];
 }
 
-/** Resolves with the parts of topics, or with `undefined` if there are too many to examine. */
-export async function partsOf({ admin }: Cluster, topics: readonly TopicRef[]): Promise<LoggedPart[] | undefined> {
-  if (topics.length > EXAMINED_MAX) return undefined;
+/** Throws if a preview would have to examine too many topics and partitions. */
+export function requireFew(count: number): void {
+  if (count > EXAMINED_MAX) throw new RangeError(`The console examines at most ${EXAMINED_MAX} topics and partitions.`);
+}
+
+/** Resolves with the parts of topics. Rejects if there are too many to examine. */
+export async function partsOf({ admin }: Cluster, topics: readonly TopicRef[]): Promise<LoggedPart[]> {
+  requireFew(topics.length);
   const sized = await each(topics, async ({ name }) => ({ name, partitions: await partitionsOf(admin, name) }));
-  if (sumOf(sized, ({ partitions }) => partitions || 1) > EXAMINED_MAX) return undefined;
+  requireFew(sumOf(sized, ({ partitions }) => partitions || 1));
   const read = await each(sized, async ({ name, partitions }) =>
     partitions === undefined ? undefined : readTopic(admin, name, { partitions }),
   );

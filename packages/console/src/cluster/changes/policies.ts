@@ -10,7 +10,8 @@ import type {
 import { ifAllowed, ifExists } from "@pulsewire/workbench/admin/requests";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
-import { adminCommand, type Change } from "./change.ts";
+import type { Change } from "../access/use-preview.ts";
+import { adminCommand } from "./change.ts";
 
 export interface PolicyValues {
   readonly retention: RetentionPolicies;

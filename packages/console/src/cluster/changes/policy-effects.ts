@@ -6,7 +6,7 @@ import { backlogOf, type PolicyLoss, policyLoss } from "@pulsewire/workbench/top
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { namespacesOf } from "../topics/use-topics.ts";
-import { EXAMINED_MAX, partsOf, usersTopics } from "./examined-topics.ts";
+import { partsOf, requireFew, usersTopics } from "./examined-topics.ts";
 import { appliedPolicy, type LevelValues, type PolicyName, readPolicies, type Scope, topicLevels } from "./policies.ts";
 
 /** What a policy does to the messages that are stored now. */
@@ -15,19 +15,18 @@ export interface PolicyEffect extends PolicyLoss {
   readonly overriding: number;
 }
 
-/** Resolves with the effect of one policy's value, or with `undefined` if there are too many topics to examine. */
+/** Resolves with the effect of one policy's value. Rejects if there are too many topics to examine. */
 export async function policyEffect(
   cluster: Cluster,
   scope: Scope,
   policy: PolicyName,
   value: LevelValues,
   nowMs: number,
-): Promise<PolicyEffect | undefined> {
+): Promise<PolicyEffect> {
   const all = (scope.topic ? [scope.topic] : await usersTopics(cluster, [scope.namespace])).filter(isStored);
-  if (all.length > EXAMINED_MAX) return undefined;
+  requireFew(all.length);
   const topics = scope.topic ? all : await inheriting(cluster, all, policy);
   const parts = await partsOf(cluster, topics);
-  if (parts === undefined) return undefined;
   return { ...(await policyLoss(cluster.admin, parts, value, nowMs)), overriding: all.length - topics.length };
 }
 
@@ -47,21 +46,21 @@ async function inheriting(cluster: Cluster, topics: readonly TopicRef[], policy:
 }
 
 /**
- * Resolves with the number of unacknowledged entries that a TTL or an age quota has dropped at a later time. Resolves
- * with `undefined` if there are too many topics to examine.
+ * Resolves with the number of unacknowledged entries that a TTL or an age quota has dropped at a later time. Rejects
+ * if there are too many topics to examine.
  */
-export async function expiringUntil(cluster: Cluster, laterMs: number): Promise<number | undefined> {
+export async function expiringUntil(cluster: Cluster, laterMs: number): Promise<number> {
   const topics = (await usersTopics(cluster, await namespacesOf(cluster))).filter(isStored);
-  if (topics.length > EXAMINED_MAX) return undefined;
+  requireFew(topics.length);
   const counts = await each(topics, async (topic) => {
     const parts = await partsOf(cluster, [topic]);
-    if (parts?.every((part) => backlogOf(part) === 0)) return 0;
+    if (parts.every((part) => backlogOf(part) === 0)) return 0;
     const levels = await readPolicies(cluster, scopeOf(topic));
     const quota = appliedPolicy(levels, "ageQuota").value;
     const evictsAfter = quota?.policy === "consumer_backlog_eviction" ? quota.limitTime : 0;
     const limits = [appliedPolicy(levels, "ttl").value ?? 0, evictsAfter].filter((seconds) => seconds > 0);
     if (limits.length === 0) return 0;
-    return parts && (await policyLoss(cluster.admin, parts, { ttl: Math.min(...limits) }, laterMs)).entries;
+    return (await policyLoss(cluster.admin, parts, { ttl: Math.min(...limits) }, laterMs)).entries;
   });
-  return counts.includes(undefined) ? undefined : sumOf(counts, (count = 0) => count);
+  return sumOf(counts, (count = 0) => count);
 }

@@ -1,4 +1,5 @@
 import { conflictWithQuotas, hasOneZeroLimit } from "@pulsewire/workbench/topics/rules";
+import { INCOMPLETE } from "../access/use-preview.ts";
 import {
   appliedPolicy,
   type LevelValues,
@@ -13,8 +14,6 @@ const INT_MAX = 2 ** 31 - 1;
 const isLimit = (value: number, least: number, most: number): boolean =>
   Number.isInteger(value) && value >= least && value <= most;
 
-const NOT_WHOLE = "Enter a whole number that is not negative.";
-
 /** Returns why Pulsar would reject a value, or misread it. */
 export function mistakeInPolicy<P extends PolicyName>(
   scope: Scope,
@@ -25,7 +24,7 @@ export function mistakeInPolicy<P extends PolicyName>(
   const { retention, ttl, sizeQuota, ageQuota }: LevelValues = { [policy]: value };
   const times = [retention?.retentionTimeInMinutes, ttl, ageQuota?.limitTime].filter((own) => own !== undefined);
   const sizes = [retention && retention.retentionSizeInMB * 2 ** 20, sizeQuota?.limitSize];
-  if ([...times, ...sizes].some(Number.isNaN)) return NOT_WHOLE;
+  if ([...times, ...sizes].some(Number.isNaN)) return INCOMPLETE;
   if (times.some((time) => !isLimit(time, -1, INT_MAX))) return "The time is too long. Choose “unlimited”.";
   if (sizes.some((size = 0) => !Number.isSafeInteger(size))) return "The size is too large. Choose “unlimited”.";
   if (retention && hasOneZeroLimit(retention)) {

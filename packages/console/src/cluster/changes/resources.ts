@@ -5,7 +5,8 @@ import { ifAllowed, ifExists } from "@pulsewire/workbench/admin/requests";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
 import { mistakeInTopicName, PARTITIONS_MAX } from "@pulsewire/workbench/topics/rules";
 import { partitionIndex, retryTopicOf, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { adminCommand, type Change } from "./change.ts";
+import type { Change } from "../access/use-preview.ts";
+import { adminCommand } from "./change.ts";
 
 /** Returns what is wrong with the name of a new tenant or namespace. */
 export function mistakeInName(name: string, taken: readonly string[]): string | undefined {
@@ -92,16 +93,19 @@ export function createSubscription({ name }: TopicRef, subscription: string, sta
   };
 }
 
+/** Returns the retry topic whose subscription goes with a deleted one. The other partitions of a topic still need it. */
+export function retryTopicToLeave({ name }: TopicRef, subscription: string): TopicRef | undefined {
+  return partitionIndex(name) < 0 ? retryTopicOf(name, subscription) : undefined;
+}
+
 /** Also deletes the subscription of the retry topic, which would otherwise go on accepting returned letters. */
-export function deleteSubscription({ name }: TopicRef, subscription: string): Change {
+export function deleteSubscription(topic: TopicRef, subscription: string): Change {
   return {
-    command: adminCommand("topics", "unsubscribe", name, `--subscription=${subscription}`),
+    command: adminCommand("topics", "unsubscribe", topic.name, `--subscription=${subscription}`),
     async run({ admin }) {
-      await admin.subscriptions.delete(name, subscription);
-      // The other partitions still need it.
-      const retryTopic = partitionIndex(name) < 0 ? retryTopicOf(name, subscription) : undefined;
-      if (retryTopic !== undefined)
-        await ifAllowed(ifExists(admin.subscriptions.delete(retryTopic.name, subscription)));
+      await admin.subscriptions.delete(topic.name, subscription);
+      const retryTopic = retryTopicToLeave(topic, subscription);
+      if (retryTopic) await ifAllowed(ifExists(admin.subscriptions.delete(retryTopic.name, subscription)));
     },
   };
 }

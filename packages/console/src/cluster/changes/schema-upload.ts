@@ -1,10 +1,12 @@
 /** Reads a schema from the files that a user has chosen, as `pulsewire schema upload` reads them from a disk. */
 import { encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
 import { decodeText } from "@pulsewire/runtime/decode-text";
+import { conflictsOf } from "@pulsewire/workbench/schemas/conflicts";
 import {
   about,
   avroTypeOf,
   type Definition,
+  isJsonSchema,
   partsOf,
   SCHEMA_TYPES,
   unfitDefault,
@@ -45,7 +47,9 @@ async function schemaIn(
   if (!SCHEMA_TYPES.includes(definition.type)) {
     throw new UsageError(`${choice.main}: Pulsar has no schema type ${JSON.stringify(definition.type)}`);
   }
-  if (definition.type === "AVRO") await about(choice.main, () => avroTypeOf(definition.schema, {}));
+  if (["AVRO", "JSON"].includes(definition.type) && !isJsonSchema(definition)) {
+    await about(choice.main, () => avroTypeOf(definition.schema, { lenient: definition.type === "JSON" }));
+  }
   return definition;
 }
 
@@ -53,7 +57,7 @@ async function schemaIn(
 export type UploadPlan = { readonly definition: Definition } & (
   | { readonly outcome: "first" | "next" }
   | { readonly outcome: "known"; readonly version: number }
-  | { readonly outcome: "incompatible" }
+  | { readonly outcome: "incompatible"; readonly reasons: readonly string[] }
 );
 
 /** Resolves with what an upload would do. Rejects if a file has no usable schema. */
@@ -63,8 +67,9 @@ export async function planUpload(
   files: readonly File[],
   choice: SchemaChoice,
 ): Promise<UploadPlan> {
-  const last = (await schemasOf(cluster, topic)).at(-1);
-  const definition = await schemaIn(files, choice, last && { ...last, schema: last.data });
+  const versions = (await schemasOf(cluster, topic)).map((own) => ({ ...own, schema: own.data }));
+  const last = versions.at(-1);
+  const definition = await schemaIn(files, choice, last);
   const version = last && (await versionOf(cluster, topic, definition));
   if (version !== undefined) return { definition, outcome: "known", version };
   // Pulsar accepts any default in the first schema of a topic, and rejects every producer afterwards.
@@ -73,7 +78,8 @@ export async function planUpload(
   if (unfit !== undefined) throw new UsageError(`${choice.main}: ${unfit}`);
   if (last === undefined) return { definition, outcome: "first" };
   const isCompatible = await cluster.admin.schemas.isCompatible(wholeName(topic.name), definition);
-  return { definition, outcome: isCompatible ? "next" : "incompatible" };
+  if (isCompatible) return { definition, outcome: "next" };
+  return { definition, outcome: "incompatible", reasons: conflictsOf(definition, versions) };
 }
 
 async function versionOf({ admin }: Cluster, { name }: TopicRef, body: Definition): Promise<number | undefined> {

@@ -1,5 +1,6 @@
 import { adminPath } from "@pulsewire/protocol/rest-paths";
-import { dropUpTo, openEntries } from "@pulsewire/workbench/subscriptions/backlog";
+import { dropUpTo, type OpenEntries, openEntries } from "@pulsewire/workbench/subscriptions/backlog";
+import { type Joining, joiningOf } from "@pulsewire/workbench/subscriptions/joining";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
 import {
   comparePositions,
@@ -7,10 +8,13 @@ import {
   entriesUpTo,
   keyOf,
   type Position,
+  parsePosition,
   positionIn,
 } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
+import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { Cluster } from "../access/cluster.ts";
+import { readHeld } from "../access/control.ts";
 
 /** Number of entries that a preview reads and lists. */
 const LISTED_MAX = 100;
@@ -34,10 +38,9 @@ export interface SkipPlan {
   readonly entries: number;
   /** The first of the entries, or all of them. */
   readonly listed: readonly SkippedEntry[];
-  /** Undefined if there is nothing to skip. */
-  readonly last: Position | undefined;
-  /** Whether older unacknowledged entries stay. */
-  readonly keepsOlder: boolean;
+  readonly last: Position;
+  /** How the console joins the subscription, because older entries stay. Undefined if none do. */
+  readonly joining: Joining | undefined;
 }
 
 export interface SkipRequest {
@@ -45,22 +48,32 @@ export interface SkipRequest {
   readonly name: string;
   readonly subscription: string;
   readonly entries: number;
-  /** Default: the oldest unacknowledged entry. */
+  /** Default: the entry that blocks the subscription. */
   readonly first?: Position | undefined;
 }
 
-/** Resolves with the entries that a skip would drop. Rejects if `first` is not in the backlog. */
-export async function planSkip(cluster: Cluster, request: SkipRequest): Promise<SkipPlan> {
-  const { name, subscription, first } = request;
-  const { sizes, runs } = (await openEntries(cluster, name, subscription)) ?? { sizes: [], runs: [] };
+/** Returns whether the consumers of a subscription can acknowledge an entry before older ones. */
+export function isShared(type: string | undefined): type is Joining["type"] {
+  return type === "Shared" || type === "Key_Shared";
+}
+
+/** Resolves with the entries that a skip would drop. Rejects with a `UsageError` if the skip is impossible. */
+export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: number): Promise<SkipPlan> {
+  const { name, subscription } = request;
+  const stats = (await cluster.admin.topics.stats(name)).subscriptions[subscription];
+  const open = await openEntries(cluster, name, subscription);
+  if (stats === undefined || !open?.runs.length) throw new UsageError("There is no backlog here.");
+  const { sizes, runs } = open;
+  const first = request.first ?? (isShared(stats.type) ? await blocking(cluster, request, open, nowMs) : undefined);
   const older = first === undefined ? 0 : entriesIn(runs, entriesUpTo(sizes, first) - 1);
   const at = (nth: number): Position | undefined => positionIn(sizes, runs, older + nth);
   const found = at(0);
   if (first !== undefined && (found === undefined || comparePositions(found, first) !== 0)) {
-    throw new TypeError(`The entry ${keyOf(first)} is not in the backlog`);
+    throw new UsageError(`The entry ${keyOf(first)} is not in the backlog`);
   }
+  const joining = older > 0 ? joiningOf(stats) : undefined;
   const entries = Math.min(request.entries, entriesIn(runs) - older);
-  if (older > 0 && entries > LISTED_MAX) throw new TypeError(`Skip at most ${LISTED_MAX} entries if older ones stay`);
+  if (older > 0 && entries > LISTED_MAX) throw new UsageError(`Skip at most ${LISTED_MAX} entries if older ones stay`);
   const describe = (nth: number): Promise<SkippedEntry> => describeEntry(cluster, name, at(nth) as Position);
   const listed = await Promise.all(Array.from({ length: Math.min(entries, LISTED_MAX) }, (_, nth) => describe(nth)));
   const isListed = listed.length === entries;
@@ -68,7 +81,23 @@ export async function planSkip(cluster: Cluster, request: SkipRequest): Promise<
   const more = await restOfMessages(known, entriesIn(runs) - older - entries, (nth) => describe(entries + nth));
   if (isListed) listed.push(...more);
   const total = entries + more.length;
-  return { name, subscription, entries: total, listed, last: at(total - 1), keepsOlder: older > 0 };
+  return { name, subscription, entries: total, listed, last: at(total - 1) as Position, joining };
+}
+
+/** Resolves with the oldest entry that a consumer holds. If the cluster names none, with the oldest that is due. */
+async function blocking(cluster: Cluster, request: SkipRequest, open: OpenEntries, nowMs: number): Promise<Position> {
+  const { sizes, runs } = open;
+  // Only a server with faults and time has this list.
+  const held = await readHeld(cluster, request.name, request.subscription).catch(() => []);
+  const positions = held.flatMap(({ entries }) => entries.flatMap((entry) => parsePosition(entry) ?? []));
+  const [oldestHeld] = positions.sort(comparePositions);
+  if (oldestHeld !== undefined) return oldestHeld;
+  for (let nth = 0; nth < Math.min(entriesIn(runs), LISTED_MAX); nth++) {
+    const entry = await describeEntry(cluster, request.name, positionIn(sizes, runs, nth) as Position);
+    if ((entry.dueMs ?? 0) <= nowMs) return entry;
+  }
+  const oldest = keyOf(positionIn(sizes, runs, 0) as Position);
+  throw new UsageError(`The oldest entries, from ${oldest} on, are delayed and block nothing. Enter the first entry.`);
 }
 
 /**
@@ -120,19 +149,16 @@ export async function describeEntry(cluster: Cluster, name: string, position: Po
 
 /**
  * Drops the entries of a plan by their ids, so that it drops no others if the subscription has moved since.
- * @param type The type of the subscription. Only a consumer can acknowledge entries behind older ones, so the console
- * joins it for a moment, without receiving messages.
+ * Only a consumer can acknowledge entries behind older ones, so the console joins for a moment, without receiving any.
  */
-export async function skip(cluster: Cluster, plan: SkipPlan, type: "Shared" | "Key_Shared"): Promise<void> {
-  const { name, subscription, listed, last, keepsOlder } = plan;
-  if (last === undefined) return;
-  if (!keepsOlder) return dropUpTo(cluster, name, subscription, last);
+export async function skip(cluster: Cluster, { name, subscription, listed, last, joining }: SkipPlan): Promise<void> {
+  if (joining === undefined) return dropUpTo(cluster, name, subscription, last);
   const { MessageId } = await import("@pulsewire/client");
   const client = await cluster.client();
   await using consumer = await client.subscribe({
     topic: name,
     subscription,
-    type,
+    ...joining,
     // If the subscription was deleted meanwhile, this creates it again. It must then have no backlog.
     initialPosition: "Latest",
     consumerName: CONSOLE_SUBSCRIPTION,

@@ -1,6 +1,8 @@
 /** Only super users may list tenants. Other roles name their tenants or namespaces, and the tab remembers them. */
+
 import { isDenied, isMissing } from "@pulsewire/workbench/admin/requests";
 import type { Cluster } from "../access/cluster.ts";
+import { sessionKey } from "../access/cluster-url.ts";
 import { problemOf } from "../access/problem.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 
@@ -10,18 +12,17 @@ export interface Tenants {
   readonly refusal?: string;
 }
 
-const storageKey = ({ url }: Cluster): string => `pulsewire.opened ${url}`;
 const tenantOf = (name: string): string => name.split("/", 1)[0] as string;
 
 /** Returns the tenants and namespaces that the user has named. */
-function openedNames(cluster: Cluster): string[] {
-  return sessionStorage.getItem(storageKey(cluster))?.split("\n") ?? [];
+function openedNames(): string[] {
+  return sessionStorage.getItem(sessionKey("opened"))?.split("\n") ?? [];
 }
 
 /** Adds a tenant or a namespace to the lists. Rejects if it is missing, or if the role may not list its contents. */
 export async function openByName(cluster: Cluster, name: string): Promise<void> {
   await (name.includes("/") ? cluster.admin.topics.list(name) : cluster.admin.namespaces.list(name));
-  sessionStorage.setItem(storageKey(cluster), [...new Set([...openedNames(cluster), name])].join("\n"));
+  sessionStorage.setItem(sessionKey("opened"), [...new Set([...openedNames(), name])].join("\n"));
 }
 
 export async function tenantsOf(cluster: Cluster, signal?: AbortSignal): Promise<Tenants> {
@@ -29,7 +30,7 @@ export async function tenantsOf(cluster: Cluster, signal?: AbortSignal): Promise
     return { names: (await cluster.admin.tenants.list(signal && { signal })).sort() };
   } catch (error) {
     if (!isDenied(error)) throw error;
-    return { names: [...new Set(openedNames(cluster).map(tenantOf))].sort(), refusal: problemOf(error).message };
+    return { names: [...new Set(openedNames().map(tenantOf))].sort(), refusal: problemOf(error).message };
   }
 }
 
@@ -40,7 +41,7 @@ export async function namespacesIn(cluster: Cluster, tenant: string, signal?: Ab
   } catch (error) {
     if (isMissing(error)) return [];
     if (!isDenied(error)) throw error;
-    return openedNames(cluster).filter((name) => name.startsWith(`${tenant}/`));
+    return openedNames().filter((name) => name.startsWith(`${tenant}/`));
   }
 }
 

@@ -1,0 +1,81 @@
+import { type Context, createContext, type ReactNode, useContext, useEffect, useRef, useState } from "react";
+import type { Cluster } from "./cluster.ts";
+import { useCluster } from "./cluster-context.tsx";
+import { problemOf } from "./problem.ts";
+import { useRefresh } from "./use-answer.ts";
+
+/** Work that the user starts. */
+export interface Task {
+  /** Whether the task ends early when `signal` aborts, so that the user can stop it. */
+  readonly canStop?: boolean | undefined;
+  /** @param report Shows the progress. The last report is the result. */
+  run(cluster: Cluster, signal: AbortSignal, report: (note: ReactNode) => void): Promise<unknown>;
+}
+
+/** A task that has been started. */
+export interface Run {
+  readonly id: number;
+  readonly title: string;
+  readonly state: "running" | "done" | "stopped" | "failed";
+  readonly note?: ReactNode;
+  readonly failure?: string;
+  readonly stop: (() => void) | undefined;
+}
+
+export interface Action {
+  /** The latest run. Undefined before the first. */
+  readonly run: Run | undefined;
+  /** Has no effect while a run is in progress. */
+  start(title: string, task: Task): void;
+  /** Removes a failure, because its input has changed. */
+  forgetFailure(): void;
+}
+
+/** Shows a run whose component is gone. */
+export const ReportContext: Context<(run: Run) => void> = createContext<(run: Run) => void>(() => undefined);
+
+/**
+ * Runs tasks for a component, which shows their state. A task survives the component, and then goes to `ReportContext`.
+ * @param onDone Closes the component after a success. Called only if the component is still shown.
+ */
+export function useAction(onDone?: () => void): Action {
+  const cluster = useCluster();
+  const refresh = useRefresh();
+  const report = useContext(ReportContext);
+  const [run, setRun] = useState<Run>();
+  const own = useRef<{ isShown: boolean; run?: Run }>({ isShown: false }).current;
+  useEffect(() => {
+    own.isShown = true;
+    return () => {
+      own.isShown = false;
+      if (own.run?.state === "running") report(own.run);
+    };
+  }, [own, report]);
+  const start = async (title: string, task: Task): Promise<void> => {
+    const controller = new AbortController();
+    const stop = task.canStop ? () => controller.abort() : undefined;
+    let current: Run = { id: performance.now(), title, state: "running", stop };
+    const change = (part: Partial<Run>): void => {
+      current = { ...current, ...part };
+      own.run = current;
+      (own.isShown ? setRun : report)(current);
+    };
+    change({});
+    try {
+      await task.run(cluster, controller.signal, (note) => change({ note }));
+      change({ state: controller.signal.aborted ? "stopped" : "done" });
+    } catch (error) {
+      change({ state: "failed", failure: problemOf(error).message });
+    }
+    // A failed task can have changed the cluster too.
+    refresh();
+    if (current.state !== "done" || !own.isShown || onDone === undefined) return;
+    report(current);
+    onDone();
+  };
+  return {
+    run,
+    start: (title, task) => own.run?.state !== "running" && void start(title, task),
+    forgetFailure: () => run?.state === "failed" && setRun(undefined),
+  };
+}

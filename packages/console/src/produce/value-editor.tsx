@@ -1,0 +1,77 @@
+import type { StoredSchema } from "@pulsewire/client/admin";
+import { type AvroType, indentedJson, parseWrittenJson } from "@pulsewire/schemas";
+import { type ReactNode, useRef } from "react";
+import { CheckField, TextField } from "../ui/fields.tsx";
+import { JsonEditor, mistakeInJson } from "../ui/json-editor.tsx";
+import { type Edited, parsedValue } from "./typed-value.ts";
+import { ValueForm } from "./value-form.tsx";
+
+/** A value as the user has written it: as one text, or in fields. */
+export type Draft = { readonly text: string } | { readonly fields: Edited };
+
+/** Returns the text of a value. Throws if a field has a mistake. */
+export function writtenText(draft: Draft): string {
+  return "text" in draft ? draft.text : indentedJson(parsedValue(draft.fields));
+}
+
+interface ValueEditorProps {
+  schema: StoredSchema | null;
+  definition: AvroType | undefined;
+  draft: Draft;
+  onChange: (draft: Draft) => void;
+  mode: string;
+  setMode: (mode: string) => void;
+}
+
+const PROTOBUF_HINT =
+  'JSON with the fields in the tab Schema. Bytes are base64, enums are names, and a Timestamp is "2026-11-30T10:15:30Z".';
+
+/** The fields of a value, or its text. */
+export function ValueEditor({ schema, definition, draft, onChange, mode, setMode }: ValueEditorProps): ReactNode {
+  const frame = useRef<HTMLFieldSetElement>(null);
+  const setText = (text: string): void => onChange({ text });
+  if (definition === undefined) {
+    const hint = schema?.type === "PROTOBUF_NATIVE" ? PROTOBUF_HINT : undefined;
+    return <TextField label="Value" hint={hint} rows={5} value={writtenText(draft)} onChange={setText} />;
+  }
+  const showJson = (): void => {
+    if ("fields" in draft && !frame.current?.form?.reportValidity()) return;
+    setText(writtenText(draft));
+    setMode("json");
+  };
+  const mistake = "text" in draft ? mistakeInJson(draft.text) : undefined;
+  const isJson = "text" in draft && (mode === "json" || mistake !== undefined);
+  return (
+    <>
+      <fieldset ref={frame} className="plain row" aria-label="Edit the value as">
+        <CheckField group="mode" isChecked={!isJson} onChange={() => mistake === undefined && setMode("fields")}>
+          Fields
+        </CheckField>
+        <CheckField group="mode" isChecked={isJson} onChange={showJson}>
+          JSON
+        </CheckField>
+      </fieldset>
+      {isJson ? (
+        <JsonEditor
+          label="Value"
+          value={draft.text}
+          mistake={mistake}
+          onChange={(text) => {
+            setText(text);
+            if (mode !== "json") setMode("json");
+          }}
+        />
+      ) : (
+        <div className="columns">
+          <ValueForm
+            type={definition}
+            isAvro={schema?.type === "AVRO"}
+            label=""
+            value={"text" in draft ? parseWrittenJson(draft.text) : draft.fields}
+            onChange={(fields) => onChange({ fields })}
+          />
+        </div>
+      )}
+    </>
+  );
+}
