@@ -5,6 +5,7 @@ import { problemOf } from "../cluster/access/problem.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useLinkedNamespace } from "../topics/own-tenants.tsx";
 import { TopicTree } from "../topics/topic-tree.tsx";
+import { Select } from "../ui/fields.tsx";
 import { Loading, Notice } from "../ui/notice.tsx";
 import { useFeatures } from "../views/page.ts";
 import { useSetting } from "../views/settings.ts";
@@ -103,14 +104,10 @@ function ThemeSwitch(): ReactNode {
   const [theme, setTheme] = useSetting("theme", "system");
   useEffect(() => applyTheme(theme), [theme]);
   return (
-    <label className="theme">
+    <div className="theme">
       Theme
-      <select value={theme} onChange={(event) => setTheme(event.target.value)}>
-        {THEMES.map((name) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
-    </label>
+      <Select label="Theme" value={theme} onChange={setTheme} choices={THEMES} />
+    </div>
   );
 }
 

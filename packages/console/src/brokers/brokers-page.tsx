@@ -1,6 +1,5 @@
 import { counted } from "@pulsewire/runtime/units";
 import { type ReactNode, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { type Bundle, type BundleMap, useBundles } from "../cluster/topics/bundles.ts";
 import { DamageNotice } from "../topics/damage-notice.tsx";
 import { HealthNotice } from "../topics/health-notice.tsx";
@@ -116,7 +115,6 @@ interface MoveDialogProps {
 }
 
 function MoveDialog({ bundle: { namespace, range, owner }, brokers, onClose }: MoveDialogProps): ReactNode {
-  const { admin } = useCluster();
   const others = brokers.filter((broker) => broker !== owner);
   return (
     <Dialog title={`Bundle of ${namespace}`} onClose={onClose}>
@@ -127,15 +125,15 @@ function MoveDialog({ bundle: { namespace, range, owner }, brokers, onClose }: M
           <ActionButton
             key={broker}
             onDone={onClose}
-            action={() => admin.namespaces.unloadBundle(namespace, range, { destinationBroker: broker })}
+            action={({ admin }) => admin.namespaces.unloadBundle(namespace, range, { destinationBroker: broker })}
           >
             Move to {broker}
           </ActionButton>
         ))}
-        <ActionButton onDone={onClose} action={() => admin.namespaces.unloadBundle(namespace, range)}>
+        <ActionButton onDone={onClose} action={({ admin }) => admin.namespaces.unloadBundle(namespace, range)}>
           Unload
         </ActionButton>
-        <ActionButton onDone={onClose} action={() => admin.namespaces.splitBundle(namespace, range)}>
+        <ActionButton onDone={onClose} action={({ admin }) => admin.namespaces.splitBundle(namespace, range)}>
           Split in two
         </ActionButton>
       </div>

@@ -45,7 +45,7 @@ function CalculationCard({ calculation }: { calculation: Calculation }): ReactNo
               key={input}
               label={text}
               value={given.get(input) ?? String(usual)}
-              mistake={failure?.input === input ? `This ${failure.detail}` : undefined}
+              mistake={failure?.input === input ? `This ${failure.detail.replace(", not NaN", "")}.` : undefined}
               onChange={(value) => set(input, value)}
             />
           ))}

@@ -14,7 +14,6 @@ import { findWaitingCopies, type WaitingCopies } from "@pulsewire/workbench/lett
 import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
 import { partitionNames, shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useSettled } from "../cluster/access/use-settled.ts";
 import { matchingLetters } from "../cluster/messages/matching-letters.ts";
@@ -115,7 +114,6 @@ interface LettersCardProps {
 }
 
 function LettersCard({ topic, found: { all, open, text, filter }, isBusy, act }: LettersCardProps): ReactNode {
-  const cluster = useCluster();
   const { total, returnable, oldest, stretches } = open;
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const wanted = oldest.filter(({ id }) => chosen.has(id));
@@ -126,7 +124,7 @@ function LettersCard({ topic, found: { all, open, text, filter }, isBusy, act }:
   const warning = filter.warning("letter");
   const [plan, setPlan] = useState<ReturnPlan>();
   const ask = (groups: ReturnPlan["groups"], isWanted: Returning["isWanted"], dismisses = false): void => {
-    const run: ReturnPlan["run"] = (options) =>
+    const run: ReturnPlan["run"] = (cluster, options) =>
       act(() => returnLetters(cluster, { ...options, stretches, addressing: sourceOf, isWanted, dismisses }));
     setPlan({ groups, dismisses, filter: text, run });
   };

@@ -1,7 +1,6 @@
 import { returnLetters } from "@pulsewire/workbench/letters/return-letters";
 import { sourceOfCopy, type WaitingCopies, waitingText } from "@pulsewire/workbench/letters/waiting-copies";
 import type { ReactNode } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { ReturnDialog, type ReturnPlan } from "../ui/return-dialog.tsx";
@@ -14,7 +13,6 @@ interface WaitingNoticeProps {
 
 /** Says that returned letters wait in a retry topic without a worker, and can send them on. */
 export function WaitingNotice({ waiting, act }: WaitingNoticeProps): ReactNode {
-  const cluster = useCluster();
   const { topic, subscription, groups, stretches } = waiting;
   const total = groups.reduce((sum, { letters }) => sum + letters, 0);
   const plan: ReturnPlan = {
@@ -22,7 +20,7 @@ export function WaitingNotice({ waiting, act }: WaitingNoticeProps): ReactNode {
     dismisses: false,
     areCopies: true,
     filter: "",
-    run: (options) =>
+    run: (cluster, options) =>
       act(() =>
         returnLetters(cluster, {
           ...options,

@@ -1,7 +1,6 @@
 import { ifExists } from "@pulsewire/workbench/admin/requests";
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { controlRequest } from "../cluster/access/control.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { ActionButton } from "../ui/action-button.tsx";
@@ -57,9 +56,9 @@ export function LabsPage(): ReactNode {
 }
 
 function LabCard({ lab: { name, title, summary } }: { lab: Lab }): ReactNode {
-  const cluster = useCluster();
   const [run, setRun] = useState<LabRun>();
-  const start = async (): Promise<void> => setRun(await controlRequest<LabRun>(cluster, "POST", `/labs/${name}`));
+  const start = async (cluster: Cluster): Promise<void> =>
+    setRun(await controlRequest<LabRun>(cluster, "POST", `/labs/${name}`));
   return (
     <section className="card" aria-label={title}>
       <header>

@@ -1,10 +1,12 @@
+import { parseId } from "@pulsewire/workbench/messages/written-id";
 import { parseTime } from "@pulsewire/workbench/times";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo } from "react";
 import { useSettled } from "../cluster/access/use-settled.ts";
 import type { FeedStart } from "../cluster/messages/feed-start.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
-import { PartitionOptions } from "../topics/partition-choice.tsx";
+import { partitionChoices } from "../topics/partition-choice.tsx";
+import { Select } from "../ui/fields.tsx";
 import { useViewState } from "../views/view-state.tsx";
 
 /** What to read, or why the user's input cannot be used. */
@@ -22,36 +24,27 @@ export function useStart(topic: TopicRef, entriesBack: number): { reading: Readi
   const [partition, setPartition] = useViewState("partition");
   const settled = useSettled(at, 400).trim();
   const reading = useMemo((): Reading => {
-    const id = kind === "at" ? /^(\d+):(\d+)(?::(-1|\d+))?(?::(-1|\d+))?$/.exec(settled) : null;
-    const named = partitions === 0 ? "" : (id?.[3] ?? "-1") === "-1" ? partition : (id?.[3] as string);
+    const id = kind === "at" ? parseId(settled, partitions > 0) : undefined;
+    const named = partitions === 0 ? "" : (id?.partition ?? -1) === -1 ? partition : `${id?.partition}`;
     if (named !== "" && !(/^\d+$/.test(named) && Number(named) < partitions)) {
       return { mistake: `The topic has no partition ${named}` };
     }
     const from = (start: FeedStart): Reading => ({ start, partition: named === "" ? undefined : Number(named) });
     if (kind === "oldest" || kind === "compacted") return from({ kind });
     if (kind !== "at") return from({ kind: "newest", entriesBack });
-    if (id !== null) {
+    if (id !== undefined) {
       if (partitions > 0 && named === "") return { mistake: "Choose the partition of this id" };
-      return from({
-        kind: "id",
-        place: { ledgerId: Number(id[1]), entryId: Number(id[2]), batchIndex: Number(id[4] ?? -1) },
-      });
+      const { ledgerId, entryId, batchIndex = -1 } = id;
+      return from({ kind: "id", place: { ledgerId, entryId, batchIndex } });
     }
     const timeMs = parseTime(settled, Date.now());
     if (timeMs !== undefined) return from({ kind: "time", timeMs });
     return { mistake: "Enter a time such as 10m or 2026-12-20T12:00, or an id such as 15:204" };
   }, [kind, settled, partition, partitions, entriesBack]);
+  const choices = [["", "All partitions"] as const, ...partitionChoices(partitions)];
   const choice = (
     <>
-      {topic.isPersistent && (
-        <select aria-label="Start" value={kind} onChange={({ target }) => setKind(target.value)}>
-          {Object.entries(STARTS).map(([value, title]) => (
-            <option key={value} value={value}>
-              {title}
-            </option>
-          ))}
-        </select>
-      )}
+      {topic.isPersistent && <Select label="Start" value={kind} onChange={setKind} choices={Object.entries(STARTS)} />}
       {kind === "at" && (
         <input
           aria-label="Time or id"
@@ -60,12 +53,7 @@ export function useStart(topic: TopicRef, entriesBack: number): { reading: Readi
           onChange={({ target }) => setAt(target.value)}
         />
       )}
-      {partitions > 0 && (
-        <select aria-label="Partition" value={partition} onChange={({ target }) => setPartition(target.value)}>
-          <option value="">All partitions</option>
-          <PartitionOptions partitions={partitions} />
-        </select>
-      )}
+      {partitions > 0 && <Select label="Partition" value={partition} onChange={setPartition} choices={choices} />}
     </>
   );
   return { reading, choice };

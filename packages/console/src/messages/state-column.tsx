@@ -14,7 +14,7 @@ import {
 } from "../cluster/subscriptions/use-message-state.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import type { Column } from "../ui/data-table.tsx";
-import { TextField } from "../ui/fields.tsx";
+import { Select, TextField } from "../ui/fields.tsx";
 import { topicBeside } from "../ui/way-back.tsx";
 import { useViewState } from "../views/view-state.tsx";
 
@@ -50,18 +50,11 @@ export function useStateColumn(
   const progress = useProgress({ topic, partitions, subscriptions: isShown ? [subscription] : [], named });
   const watched = useWatched(topic, subscription, progress);
   if (!isShown) return { column: undefined, choice: null };
+  const choices = [...new Set([...names, subscription])];
   const choice = (
     <div className="row states">
-      <label className="row">
-        <span className="soft">State for</span>
-        <select aria-label="Subscription" value={subscription} onChange={({ target }) => choose(target.value)}>
-          {[...new Set([...names, subscription])].map((name) => (
-            <option key={name} value={name}>
-              {name}
-            </option>
-          ))}
-        </select>
-      </label>
+      <span className="soft">State for</span>
+      <Select label="Subscription" value={subscription} onChange={choose} choices={choices} />
       <details>
         <summary className="soft">“Acknowledged” includes expired, skipped and earlier messages</summary>
         <p>

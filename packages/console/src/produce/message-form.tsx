@@ -10,6 +10,7 @@ import {
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { parseSeconds } from "@pulsewire/workbench/times";
 import { type ReactNode, useMemo, useState } from "react";
+import type { Cluster } from "../cluster/access/cluster.ts";
 import { type Task, useAction } from "../cluster/access/use-action.ts";
 import { TextField, useField } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
@@ -19,7 +20,7 @@ import { useProperties } from "./property-rows.tsx";
 import { type Draft, ValueEditor, writtenText } from "./value-editor.tsx";
 
 /** Sends a message, given what differs from the copied one. Resolves with the confirmation to show. */
-export type Send = (changes: Partial<OutgoingMessage>) => Promise<ReactNode>;
+export type Send = (cluster: Cluster, changes: Partial<OutgoingMessage>) => Promise<ReactNode>;
 
 export interface MessageFormProps {
   schema: StoredSchema | null;
@@ -43,12 +44,14 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
     copy ? editableText(copy) : definition ? indentedJson(firstValue(definition)) : "",
   );
   const [draft, setDraft] = useState<Draft>({ text: original });
+  const [rejected, setRejected] = useState<{ draft: Draft; reason: string }>();
+  const misfit = rejected?.draft === draft ? rejected.reason : undefined;
   const [mode, setMode] = useViewState("edit", "fields");
   const key = useField(copy?.key ?? "");
   const delay = useField("", mistakeInDelay);
   const { properties, rows } = useProperties(copy?.properties ?? {});
   const action = useAction();
-  const run: Task["run"] = async (_cluster, _signal, report) => {
+  const run: Task["run"] = async (cluster, _signal, report) => {
     const same = copy === null ? undefined : copyOf(copy);
     const text = writtenText(draft);
     // The fields ask for hexadecimal, so a typing error there must not pass as bytes in Avro's standard JSON.
@@ -57,13 +60,17 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
       data: type === undefined ? await encodeText(schema, text) : encodeAvro(type, parseWrittenJson(text)),
       schema: same?.schema ?? undefined,
     });
+    const reject = (error: Error): never => {
+      setRejected({ draft, reason: error.message });
+      throw new Error("Nothing was sent, because the value does not fit the schema.");
+    };
     const changes = {
-      ...(same && text === original ? {} : await edited()),
+      ...(same && text === original ? {} : await edited().catch(reject)),
       ...(key.value === (copy?.key ?? "") ? {} : { key: key.value || undefined }),
       ...(properties && { properties }),
       deliverAfterMs: Math.round((parseSeconds(delay.value.trim()) ?? 0) * 1000),
     };
-    report(await send?.(changes));
+    report(await send?.(cluster, changes));
   };
   const isUsedUp = sendsOnce && action.run?.state === "done";
   return (
@@ -79,7 +86,7 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
         ) : copy?.content.kind === "bytes" ? (
           <p className="soft">The value has {copy.data.length} bytes that are not a text. They are sent unchanged.</p>
         ) : (
-          <ValueEditor {...{ schema, definition, draft, mode, setMode }} onChange={setDraft} />
+          <ValueEditor {...{ schema, definition, draft, mode, setMode, misfit }} onChange={setDraft} />
         )}
         <div className="columns">
           <TextField label="Key" {...key} />

@@ -8,7 +8,6 @@ import { readMessage } from "@pulsewire/workbench/messages/read-message";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { pageClock } from "../cluster/access/page-clock.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { usePreview } from "../cluster/access/use-preview.ts";
@@ -53,8 +52,7 @@ interface FormsProps {
 }
 
 function Forms({ topic, versions, copy, note }: FormsProps & Pick<MessageFormProps, "note">): ReactNode {
-  const cluster = useCluster();
-  const send: Send = async (changes) => {
+  const send: Send = async (cluster, changes) => {
     const [id = ""] = await sendAll(cluster, topic, [{ data: null, ...(copy && copyOf(copy)), ...changes }]);
     return (
       <>
@@ -90,7 +88,6 @@ function CopyForms({ topic, versions, copy }: FormsProps & { copy: SeenMessage }
 }
 
 function Correction({ topic, letter }: { topic: TopicRef; letter: AddressedMessage }): ReactNode {
-  const cluster = useCluster();
   const failure = groupOf(letter);
   const { source } = failure;
   const way = useWayBack(topic, [{ ...failure, letters: 1 }]);
@@ -98,7 +95,7 @@ function Correction({ topic, letter }: { topic: TopicRef; letter: AddressedMessa
   // A letter without a schema must fit the schema of the topic that it returns to.
   const hasSchema = letter.schemaVersion !== undefined;
   const schemas = useSchemas(hasSchema ? topic : source);
-  const send: Send = async (changes) => {
+  const send: Send = async (cluster, changes) => {
     await returnLetter(cluster, letter, { clock: pageClock, to: way.to, correction: changes });
     return "The correction is sent, and the old letter is marked as returned.";
   };

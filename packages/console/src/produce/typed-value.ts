@@ -1,12 +1,4 @@
-import {
-  type AvroType,
-  encodeAvro,
-  isJsonObject,
-  type Json,
-  logicalTextOf,
-  NumberText,
-  typesIn,
-} from "@pulsewire/schemas";
+import { type AvroType, encodeAvro, isJsonObject, type Json, typesIn } from "@pulsewire/schemas";
 
 /** The text of a field that the user has changed, and how to read it. */
 export class Typed {
@@ -38,24 +30,12 @@ export function parsedValue(value: Edited): Json {
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, parsedValue(part)]));
 }
 
-/** Returns the value of a text for a type without parts. A number keeps every digit. A text that is none stays a text. */
-export function scalarIn(type: AvroType, text: string): Json {
-  const isLogical = logicalTextOf(type) !== undefined;
-  // A date or a time can also be its raw number.
-  if (isLogical ? type.kind !== "int" : !/^(int|long|float|double)$/.test(type.kind)) return text;
-  const number = text.trim().replace(/^\+(?=[\d.])/, "");
-  if (/^-?\d+$/.test(number)) return BigInt(number);
-  if (!/^-?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(number) || !Number.isFinite(Number(number))) return text;
-  if (/^(int|long)$/.test(type.kind) && Number.isSafeInteger(Number(number))) return BigInt(Number(number));
-  return /^-?(0|[1-9]\d*)\.\d+$/.test(number) ? new NumberText(number) : Number(number);
-}
-
 /** Returns why a text does not fit its field. */
 export function mistakeIn({ text, parse }: Typed, name: string, type: AvroType, isAvro: boolean): string | undefined {
   try {
     const value = parse(text);
-    // JSON has its own forms for bytes, so only the topic's codec can check a value that may contain some.
-    if (isAvro || ![...typesIn(type)].some(({ kind }) => kind === "bytes" || kind === "fixed")) encodeAvro(type, value);
+    // A JSON schema has its own rules for bytes and records, which the topic's codec checks when the form is sent.
+    if (isAvro || ![...typesIn(type)].some(({ kind }) => /bytes|fixed|record/.test(kind))) encodeAvro(type, value);
     return undefined;
   } catch (error) {
     const { message } = error as Error;

@@ -21,23 +21,32 @@ interface ValueEditorProps {
   onChange: (draft: Draft) => void;
   mode: string;
   setMode: (mode: string) => void;
+  /** Why the schema has rejected the draft. */
+  misfit: string | undefined;
 }
 
 const PROTOBUF_HINT =
   'JSON with the fields in the tab Schema. Bytes are base64, enums are names, and a Timestamp is "2026-11-30T10:15:30Z".';
 
 /** The fields of a value, or its text. */
-export function ValueEditor({ schema, definition, draft, onChange, mode, setMode }: ValueEditorProps): ReactNode {
+export function ValueEditor(props: ValueEditorProps): ReactNode {
+  const { schema, definition, draft, onChange, mode, setMode, misfit } = props;
   const frame = useRef<HTMLFieldSetElement>(null);
   const setText = (text: string): void => onChange({ text });
   if (definition === undefined) {
     const hint = schema?.type === "PROTOBUF_NATIVE" ? PROTOBUF_HINT : undefined;
-    return <TextField label="Value" hint={hint} rows={5} value={writtenText(draft)} onChange={setText} />;
+    return (
+      <TextField label="Value" hint={hint} mistake={misfit} rows={5} value={writtenText(draft)} onChange={setText} />
+    );
   }
   const showJson = (): void => {
     if ("fields" in draft && !frame.current?.form?.reportValidity()) return;
     setText(writtenText(draft));
     setMode("json");
+  };
+  const editJson = (text: string): void => {
+    setText(text);
+    if (mode !== "json") setMode("json");
   };
   const mistake = "text" in draft ? mistakeInJson(draft.text) : undefined;
   const isJson = "text" in draft && (mode === "json" || mistake !== undefined);
@@ -52,15 +61,7 @@ export function ValueEditor({ schema, definition, draft, onChange, mode, setMode
         </CheckField>
       </fieldset>
       {isJson ? (
-        <JsonEditor
-          label="Value"
-          value={draft.text}
-          mistake={mistake}
-          onChange={(text) => {
-            setText(text);
-            if (mode !== "json") setMode("json");
-          }}
-        />
+        <JsonEditor label="Value" value={draft.text} mistake={mistake ?? misfit} onChange={editJson} />
       ) : (
         <div className="columns">
           <ValueForm
@@ -72,6 +73,7 @@ export function ValueEditor({ schema, definition, draft, onChange, mode, setMode
           />
         </div>
       )}
+      {!isJson && misfit && <small className="bad">{misfit}</small>}
     </>
   );
 }

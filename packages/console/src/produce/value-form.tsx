@@ -1,9 +1,10 @@
 import { type AvroRecord, type AvroType, type Json, jsonText, parseWrittenJson } from "@pulsewire/schemas";
+import { scalarIn } from "@pulsewire/workbench/messages/typed-scalar";
 import { type ReactNode, useState } from "react";
 import { CheckField, SelectField, TextField } from "../ui/fields.tsx";
 import { fieldHint } from "./field-hint.ts";
 import { firstValue } from "./first-value.ts";
-import { type Edited, isRecord, mistakeIn, scalarIn, Typed } from "./typed-value.ts";
+import { type Edited, isRecord, mistakeIn, Typed } from "./typed-value.ts";
 
 interface ValueFormProps {
   type: AvroType;

@@ -1,6 +1,5 @@
 import { formatCount } from "@pulsewire/runtime/units";
 import { type ReactNode, useState } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import {
   mergeSegments,
   type ScalableSubscription,
@@ -118,16 +117,15 @@ interface ChangeDialogProps {
 }
 
 function ChangeDialog({ topic, segments, segment, onClose }: ChangeDialogProps): ReactNode {
-  const cluster = useCluster();
   return (
     <Dialog title={`Segment ${segment.id}`} onClose={onClose}>
       <p className="effect">Its producers continue with the new segments. The messages of each key stay in order.</p>
       <div className="row">
-        <ActionButton isMain onDone={onClose} action={() => splitSegment(cluster, topic, segment.id)}>
+        <ActionButton isMain onDone={onClose} action={(cluster) => splitSegment(cluster, topic, segment.id)}>
           Split in two
         </ActionButton>
         {neighboursOf(segments, segment).map(({ id }) => (
-          <ActionButton key={id} onDone={onClose} action={() => mergeSegments(cluster, topic, segment.id, id)}>
+          <ActionButton key={id} onDone={onClose} action={(cluster) => mergeSegments(cluster, topic, segment.id, id)}>
             Merge with segment {id}
           </ActionButton>
         ))}

@@ -9,6 +9,7 @@ import { useSchemas } from "../cluster/topics/use-schema.ts";
 import { Command, Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
 import { download } from "../ui/download.ts";
+import { Select } from "../ui/fields.tsx";
 import { time } from "../ui/format.ts";
 import { JsonEditor, mistakeInJson } from "../ui/json-editor.tsx";
 import { Loaded } from "../ui/loaded.tsx";
@@ -51,18 +52,13 @@ function Versions({ versions }: { versions: readonly StoredSchema[] }): ReactNod
   const shown = before === undefined ? [schema] : [schema, before];
   const texts = useAnswer(["schema texts", shown], () => Promise.all(shown.map(schemaText)));
   const [text = pretty(schema.data), earlier] = texts.data ?? [];
+  const choices = versions.map(({ version }) => [`${version}`, `Version ${version}`] as const);
   const lines = earlier === undefined ? undefined : diffLines(earlier, text);
   return (
     <section className="card" aria-label="Versions">
       <header>
         <h2>{schema.type}</h2>
-        <select aria-label="Version" value={schema.version} onChange={({ target }) => select(target.value)}>
-          {versions.map(({ version }) => (
-            <option key={version} value={version}>
-              Version {version}
-            </option>
-          ))}
-        </select>
+        <Select label="Version" value={`${schema.version}`} onChange={select} choices={choices} />
         <span className="soft">
           registered {time(schema.timestamp).slice(0, 19)}
           {before !== undefined && `, compared with version ${before.version}`}
@@ -113,11 +109,7 @@ function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | unde
     <section className="card" aria-label="Try a new version">
       <header>
         <h2>Try a new version</h2>
-        <select aria-label="Type" value={type} onChange={({ target }) => setType(target.value)}>
-          {[...new Set([type, ...TYPES])].map((name) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
+        <Select label="Type" value={type} onChange={setType} choices={[...new Set([type, ...TYPES])]} />
       </header>
       <div className="form">
         {hasDefinition && <JsonEditor label="Definition" value={text} mistake={mistake} onChange={setText} />}

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { TextField, wholeNumberIn } from "../ui/fields.tsx";
+import { Select, TextField, wholeNumberIn } from "../ui/fields.tsx";
 
 /** Names of units with their sizes, smallest first. */
 export type Units = readonly (readonly [name: string, size: number])[];
@@ -40,6 +40,8 @@ export function AmountField({ label, units, initial, onChange }: AmountFieldProp
     setState(next);
     onChange(next.size < 0 ? -1 : wholeNumberIn(next.text) * next.size);
   };
+  const chooseUnit = (own: string): void => change({ text, size: Number(own) });
+  const choices = [...units, ["unlimited", -1] as const].map(([name, own]) => [`${own}`, name] as const);
   const isWhole = size < 0 || !Number.isNaN(wholeNumberIn(text));
   return (
     <TextField
@@ -50,18 +52,7 @@ export function AmountField({ label, units, initial, onChange }: AmountFieldProp
       mistake={isWhole ? undefined : "Enter a whole number that is not negative."}
       onChange={(own) => change({ text: own, size })}
     >
-      <select
-        aria-label={`${label}: unit`}
-        value={size}
-        onChange={(e) => change({ text, size: Number(e.target.value) })}
-      >
-        {units.map(([name, own]) => (
-          <option key={name} value={own}>
-            {name}
-          </option>
-        ))}
-        <option value={-1}>unlimited</option>
-      </select>
+      <Select label={`${label}: unit`} value={`${size}`} onChange={chooseUnit} choices={choices} />
     </TextField>
   );
 }

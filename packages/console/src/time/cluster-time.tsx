@@ -1,9 +1,12 @@
-import type { ReactNode } from "react";
+import { type ReactNode, Suspense, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { controlRequest, useControl } from "../cluster/access/control.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { time } from "../ui/format.ts";
-import { JumpButton } from "./jump-button.tsx";
+import { onDemand } from "../views/page.ts";
+import type { Jump } from "./jump-dialog.tsx";
+
+const JumpDialog = onDemand(async () => (await import("./jump-dialog.tsx")).JumpDialog);
 
 const STEPS = [
   ["+1 s", 1000],
@@ -15,10 +18,16 @@ const STEPS = [
 export function ClusterTime(): ReactNode {
   const cluster = useCluster();
   const { data, refetch } = useControl();
+  const [asked, setAsked] = useState<Jump>();
   if (data === undefined || data === null) return null;
   const change = async (body: object): Promise<void> => {
     await controlRequest(cluster, "POST", "/time", body);
     await refetch();
+  };
+  const move = async (title: string, advanceMs: number): Promise<void> => {
+    const jump: Jump = { title, advanceMs, run: () => change({ advanceMs }) };
+    const { isHarmless } = await import("./jump-dialog.tsx");
+    return (await isHarmless(cluster, jump, data.now)) ? jump.run() : setAsked(jump);
   };
   const text = time(data.now);
   return (
@@ -30,15 +39,12 @@ export function ClusterTime(): ReactNode {
       <div>
         <ActionButton action={() => change({ paused: !data.paused })}>{data.paused ? "Run" : "Pause"}</ActionButton>
         {STEPS.map(([title, advanceMs]) => (
-          <JumpButton
-            key={title}
-            title={title}
-            nowMs={data.now}
-            advanceMs={advanceMs}
-            run={() => change({ advanceMs })}
-          />
+          <ActionButton key={title} action={() => move(title, advanceMs)}>
+            {title}
+          </ActionButton>
         ))}
       </div>
+      <Suspense>{asked && <JumpDialog jump={asked} nowMs={data.now} onClose={() => setAsked(undefined)} />}</Suspense>
     </section>
   );
 }

@@ -8,7 +8,6 @@ import { entryCount } from "../ui/format.ts";
 /** A move of the cluster's time. */
 export interface Jump {
   title: string;
-  nowMs: number;
   advanceMs: number;
   run: () => Promise<void>;
 }
@@ -17,7 +16,7 @@ export interface Jump {
 const LONG_MS = 3_600_000;
 
 /** Resolves with whether the time can move without a question. */
-export async function isHarmless(cluster: Cluster, { nowMs, advanceMs }: Jump): Promise<boolean> {
+export async function isHarmless(cluster: Cluster, { advanceMs }: Jump, nowMs: number): Promise<boolean> {
   // Time must also move while a fault keeps the brokers from answering.
   const entries = await Promise.race([
     expiringUntil(cluster, nowMs + advanceMs).catch(() => undefined),
@@ -26,8 +25,8 @@ export async function isHarmless(cluster: Cluster, { nowMs, advanceMs }: Jump): 
   return entries === undefined ? advanceMs < LONG_MS : entries === 0;
 }
 
-export function JumpDialog({ jump, onClose }: { jump: Jump; onClose: () => void }): ReactNode {
-  const { title, nowMs, advanceMs } = jump;
+export function JumpDialog({ jump, nowMs, onClose }: { jump: Jump; nowMs: number; onClose: () => void }): ReactNode {
+  const { title, advanceMs } = jump;
   const preview = usePreview({
     unchecked: jump,
     read: (cluster) => expiringUntil(cluster, nowMs + advanceMs),

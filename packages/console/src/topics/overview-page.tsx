@@ -6,6 +6,7 @@ import { webSocketUrl } from "../cluster/access/cluster-url.ts";
 import { problemOf } from "../cluster/access/problem.ts";
 import { useTenants } from "../cluster/topics/use-tenants.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
+import { Select } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useTitle } from "../ui/use-title.ts";
@@ -14,6 +15,8 @@ import { DamageNotice } from "./damage-notice.tsx";
 import { NewTopicButton } from "./new-topic-button.tsx";
 import { OwnTenants } from "./own-tenants.tsx";
 import { TopicTable } from "./topic-table.tsx";
+
+const ALL = ["", "All namespaces"] as const;
 
 /** All topics of the cluster with their rates. */
 export function OverviewPage(): ReactNode {
@@ -42,12 +45,7 @@ function Overview({ namespaces }: { namespaces: readonly string[] }): ReactNode 
         <h1>Topics</h1>
         <span className="soft">{isComplete ? counted(listed.length, "topic") : "Loading …"}</span>
         <span className="space" />
-        <select aria-label="Namespace" value={namespace} onChange={(event) => setNamespace(event.target.value)}>
-          <option value="">All namespaces</option>
-          {namespaces.map((name) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
+        <Select label="Namespace" value={namespace} onChange={setNamespace} choices={[ALL, ...namespaces]} />
         <input
           type="search"
           aria-label="Part of the name"

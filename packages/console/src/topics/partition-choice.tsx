@@ -1,6 +1,7 @@
 import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
 import { useTopic } from "../cluster/topics/use-topic.ts";
+import { type Choice, Select } from "../ui/fields.tsx";
 import { useViewState } from "../views/view-state.tsx";
 
 /** Returns the partition that the URL selects, else the one with a number. Returns the topic itself if it has none. */
@@ -10,19 +11,10 @@ export function usePartition(topic: TopicRef, byDefault = 0): { partition: Topic
   const selected = chosen || String(byDefault);
   if (partitions === 0) return { partition: topic, choice: null };
   const partition = parseTopic(`${topic.name}-partition-${Number(selected) || 0}`) ?? topic;
-  const choice = (
-    <select aria-label="Partition" value={selected} onChange={({ target }) => select(target.value)}>
-      <PartitionOptions partitions={partitions} />
-    </select>
-  );
+  const choice = <Select label="Partition" value={selected} onChange={select} choices={partitionChoices(partitions)} />;
   return { partition, choice };
 }
 
-export function PartitionOptions({ partitions }: { partitions: number }): ReactNode {
-  return Array.from({ length: partitions }, (_, index) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: A partition is its number.
-    <option key={index} value={index}>
-      Partition {index}
-    </option>
-  ));
+export function partitionChoices(partitions: number): Choice[] {
+  return Array.from({ length: partitions }, (_, index) => [`${index}`, `Partition ${index}`]);
 }

@@ -67,25 +67,35 @@ export function TextField(props: TextFieldProps): ReactNode {
   );
 }
 
-interface SelectFieldProps extends Field {
+/** A value, or a value with its title. */
+export type Choice = string | readonly [value: string, title: string];
+
+interface SelectProps extends Field {
   label: string;
-  /** The values, or pairs of a value and its title. */
-  choices: readonly (string | readonly [value: string, title: string])[];
+  choices: readonly Choice[];
+  /** Connects a visible label. Without it, only screen readers get the label. */
+  id?: string;
 }
 
-export function SelectField({ label, value, onChange, choices }: SelectFieldProps): ReactNode {
-  const id = useId();
+export function Select({ label, value, onChange, choices, id }: SelectProps): ReactNode {
   const pairs = choices.map((choice) => (typeof choice === "string" ? [choice, choice] : choice));
   return (
+    <select id={id} aria-label={id ? undefined : label} value={value} onChange={({ target }) => onChange(target.value)}>
+      {pairs.map(([own, title]) => (
+        <option key={own} value={own}>
+          {title}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+export function SelectField(props: SelectProps): ReactNode {
+  const id = useId();
+  return (
     <div className="field">
-      <label htmlFor={id}>{label}</label>
-      <select id={id} value={value} onChange={({ target }) => onChange(target.value)}>
-        {pairs.map(([own, title]) => (
-          <option key={own} value={own}>
-            {title}
-          </option>
-        ))}
-      </select>
+      <label htmlFor={id}>{props.label}</label>
+      <Select {...props} id={id} />
     </div>
   );
 }

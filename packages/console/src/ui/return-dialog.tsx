@@ -4,6 +4,7 @@ import type { Returning } from "@pulsewire/workbench/letters/return-letters";
 import type { Destination } from "@pulsewire/workbench/letters/way-back";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
+import type { Cluster } from "../cluster/access/cluster.ts";
 import { pageClock } from "../cluster/access/page-clock.ts";
 import { type Change, type Effect, usePreview } from "../cluster/access/use-preview.ts";
 import { Confirm } from "./confirm.tsx";
@@ -18,7 +19,7 @@ export interface ReturnPlan {
   readonly areCopies?: boolean;
   /** The filter that has selected the letters, or an empty text. */
   readonly filter: string;
-  run(options: Pick<Returning, "clock" | "to" | "signal" | "onReturned">): Promise<void>;
+  run(cluster: Cluster, options: Pick<Returning, "clock" | "to" | "signal" | "onReturned">): Promise<void>;
 }
 
 interface ReturnDialogProps {
@@ -34,7 +35,7 @@ export function ReturnDialog({ topic, plan, onClose }: ReturnDialogProps): React
   const total = groups.reduce((sum, { letters }) => sum + letters, 0);
   const change: Change = {
     canStop: total > 1,
-    async run(_cluster, signal, report) {
+    async run(cluster, signal, report) {
       let done = 0;
       const progress = (): string =>
         `${dismisses ? "Dismissed" : "Returned"} ${formatCount(done)} of ${counted(total, "letter")}.`;
@@ -42,7 +43,7 @@ export function ReturnDialog({ topic, plan, onClose }: ReturnDialogProps): React
         done += letters;
         report(progress());
       };
-      await run({ clock: pageClock, to: way.to, signal, onReturned });
+      await run(cluster, { clock: pageClock, to: way.to, signal, onReturned });
       if (signal.aborted) report(`${progress()} The others stay open.`);
     },
   };

@@ -3,7 +3,6 @@ import { groupOf } from "@pulsewire/workbench/letters/open-letters";
 import { returnLetter } from "@pulsewire/workbench/letters/return-letters";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
-import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { DialogButton } from "./dialog-button.tsx";
 import { ReturnDialog, type ReturnPlan } from "./return-dialog.tsx";
 
@@ -15,13 +14,12 @@ interface LetterProps {
 
 /** Returns one letter to its subscription, once the user confirms it. */
 export function ReturnButton({ topic, letter }: LetterProps): ReactNode {
-  const cluster = useCluster();
   const groups = [{ ...groupOf(letter), letters: 1, ids: [letter.id] }];
   const plan: ReturnPlan = {
     groups,
     dismisses: false,
     filter: "",
-    run: ({ clock, to }) => returnLetter(cluster, letter, { clock, to }),
+    run: (cluster, { clock, to }) => returnLetter(cluster, letter, { clock, to }),
   };
   return (
     <DialogButton isMain dialog={(close) => <ReturnDialog topic={topic} plan={plan} onClose={close} />}>
