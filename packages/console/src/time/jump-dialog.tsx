@@ -31,7 +31,7 @@ export function JumpDialog({ jump, nowMs, onClose }: { jump: Jump; nowMs: number
     unchecked: jump,
     read: (cluster) => expiringUntil(cluster, nowMs + advanceMs),
     describe: (entries) => ({
-      text: `Time cannot move back. A time to live or a quota drops up to ${entryCount(entries)} that consumers have not acknowledged. An entry counts once for each subscription.`,
+      text: `Time cannot move back. A time to live or a quota drops ${entries === 0 ? "no entries" : `up to ${entryCount(entries)}`} that consumers have not acknowledged. An entry counts once for each subscription.`,
       change: jump,
       loss: entries > 0 ? "growing" : undefined,
     }),
