@@ -1,7 +1,11 @@
 // Uses the console of the packed server, and the playground, in a browser.
+
 import assert from "node:assert/strict";
 import { PulsarClient } from "@pulsewire/client";
 import { startPlaygroundSite } from "../../docs/site/playground-site.ts";
+import { CONFIRMATIONS, checkConfirmation } from "../browser/console/confirmation-table.ts";
+import { checkForm, FORMS } from "../browser/console/form-table.ts";
+import { inScene, type Scene } from "../browser/console/user.ts";
 import { eventually, listening, serve } from "./programs.ts";
 import { type Browser, type BrowserName, openBrowser } from "./web-driver.ts";
 
@@ -11,8 +15,22 @@ export async function checkPages(command: string, name: BrowserName): Promise<vo
   try {
     await checkConsole(browser);
     await checkPlayground(browser);
+    if (name === "WebKit") await checkTables(browser);
   } catch (cause) {
     throw new Error(`The page shows: ${await browser.text()}`, { cause });
+  }
+}
+
+async function checkTables(browser: Browser): Promise<void> {
+  const checks = [
+    ...Object.entries(FORMS).map(([name, row]) => [name, (scene: Scene) => checkForm(row, scene)] as const),
+    ...Object.entries(CONFIRMATIONS).map(
+      ([name, row]) => [name, (scene: Scene) => checkConfirmation(row, scene)] as const,
+    ),
+  ];
+  for (const [name, check] of checks) {
+    console.log(name);
+    await inScene(browser, check);
   }
 }
 

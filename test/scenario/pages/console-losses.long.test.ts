@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { Cluster } from "../../../packages/console/src/cluster/access/cluster.ts";
 import { partsOf, usersTopics } from "../../../packages/console/src/cluster/changes/examined-topics.ts";
 import { expiringUntil, policyEffect } from "../../../packages/console/src/cluster/changes/policy-effects.ts";
-import { seekEffect } from "../../../packages/workbench/src/subscriptions/seek.ts";
+import { countBacklog } from "../../../packages/workbench/src/subscriptions/backlog.ts";
+import { seek, seekEffect } from "../../../packages/workbench/src/subscriptions/seek.ts";
 import { deletionLoss } from "../../../packages/workbench/src/topics/loss.ts";
 import { parseTopic, type TopicRef } from "../../../packages/workbench/src/topics/topic-name.ts";
 
@@ -31,6 +32,27 @@ test("the previews count every entry of each partition after the topic was loade
   expect(await seekEffect(cluster, topic, 3, "billing", 1)).toEqual({ again: 0, skipped: 0, kept: 8 });
   expect(await policyEffect(cluster, SCOPE, "ttl", { ttl: 60 }, laterMs)).toMatchObject({ entries: 8 });
   expect(await policyEffect(cluster, SCOPE, "ttl", { ttl: 60 }, Date.now())).toMatchObject({ entries: 0 });
+});
+
+test("a seek and the count of a backlog pass over a missing partition, and do not create it", async () => {
+  await using server = await startCluster();
+  const cluster = new Cluster(server.adminUrl, undefined);
+  await using _ = await cluster.client();
+  const { topics } = cluster.admin;
+  await topics.createPartitioned("orders", 2);
+  await fill(cluster, "orders-partition-1", 3);
+  await topics.delete("orders-partition-0");
+
+  const topic = parseTopic("orders") as TopicRef;
+  expect(await countBacklog(cluster, topic, 2, "billing")).toMatchObject({ entries: 3 });
+  for (const target of ["earliest", 1, "latest"] as const) {
+    expect(await seekEffect(cluster, topic, 2, "billing", target)).toMatchObject({
+      skipped: target === "latest" ? 3 : 0,
+    });
+    await seek(cluster, topic, 2, "billing", target);
+  }
+  expect(await countBacklog(cluster, topic, 2, "billing")).toMatchObject({ entries: 0 });
+  expect(await topics.list("public/default")).not.toContain(`${topic.name}-partition-0`);
 });
 
 test("the previews include all segments of a scalable topic, and do not report unknown entries as none", async () => {

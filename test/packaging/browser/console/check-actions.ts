@@ -136,14 +136,16 @@ async function checkSkipById(scene: Scene): Promise<void> {
     "does not call a later entry the oldest",
   );
   await click(scene, "Skip…");
-  await view.shows(`${ledgerId}:0 message, delayed until`, "shows the entry that a skip drops");
+  await view.shows(`${ledgerId}:5 message`, "starts at the entry that a consumer holds");
   await view.page.getByLabel("First entry").fill(`${ledgerId}:9`);
   await view.shows(`The entry ${ledgerId}:9 is not in the backlog`, "rejects an unknown entry");
-  await view.page.getByLabel("First entry").fill(`${ledgerId}:5`);
+  await view.page.getByLabel("First entry").fill(`${ledgerId}:5:-1`);
   await view.shows(`${ledgerId}:5 message`, "shows a chosen entry");
   await confirm(scene, "Skip 1 message");
   await click(scene, "Skip…");
-  await view.shows(`${ledgerId}:0 message`, "shows the oldest entry again");
+  await view.shows("are delayed and block nothing", "does not propose a delayed entry");
+  await view.page.getByLabel("First entry").fill(`${ledgerId}:0`);
+  await view.shows(`${ledgerId}:0 message, delayed until`, "shows the entry that a skip drops");
   // The subscription moves between the preview and the confirmation.
   await scene.admin.subscriptions.skip("delayed", "s", 1);
   await confirm(scene, "Skip 1 message");

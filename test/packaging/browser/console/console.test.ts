@@ -175,7 +175,7 @@ describe("browsing", () => {
 async function checkTopics(view: ConsolePage): Promise<void> {
   const { page } = view;
   await view.open("../");
-  await view.shows("4 topics", "opens from the root of the admin port");
+  await view.shows("5 topics", "opens from the root of the admin port");
   await view.isAccessible("the list of topics");
   await page.keyboard.press("/");
   await page.keyboard.type("onerror");

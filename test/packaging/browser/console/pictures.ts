@@ -1,5 +1,5 @@
 // Takes pictures of the console's pages, wide and narrow, light and dark.
-// node --conditions=source --import tsx test/packaging/browser/console/pictures.ts FOLDER [PATTERN]   PATTERN selects pictures by their names, such as "messages|400-dark"
+// node --conditions=source --import tsx test/packaging/browser/console/pictures.ts FOLDER [PATTERN]   PATTERN selects pictures by their names, such as "messages|390-dark"
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { launchChromium } from "../../../support/chromium.ts";
@@ -48,6 +48,9 @@ const DIALOGS: Readonly<Record<string, readonly [page: string, button: string, n
   "delete-topic": ["settings", "Delete topic…"],
   "delete-subscription": ["subscriptions", "Delete…"],
   seek: ["subscriptions", "Seek…"],
+  clear: ["subscriptions", "Clear…"],
+  return: ["letters", "Return all"],
+  register: ["schema", "Register…"],
   skip: ["subscriptions", "Skip…"],
   partitions: ["settings", "Add partitions…"],
   retention: ["settings", "Edit Retention"],
@@ -57,7 +60,7 @@ const DIALOGS: Readonly<Record<string, readonly [page: string, button: string, n
   removal: ["settings", "Remove Backlog quota by size"],
   upload: ["schema", "Upload a file…"],
 };
-const LOOKS = [1280, 400].flatMap((width) => (["light", "dark"] as const).map((scheme) => [width, scheme] as const));
+const LOOKS = [1280, 390].flatMap((width) => (["light", "dark"] as const).map((scheme) => [width, scheme] as const));
 const VIEWS = [...Object.keys(PAGES).map((name) => [name, [name]] as const), ...Object.entries(DIALOGS)];
 
 mkdirSync(folder, { recursive: true });
@@ -72,7 +75,11 @@ try {
     if (looks.length === 0) continue;
     await page.setViewportSize({ width: 1280, height: 860 });
     await page.goto(`${demo.cluster.adminUrl}/console/${PAGES[shown]}`);
-    if (button !== undefined) await page.getByRole("button", { name: button, exact: true }).first().click();
+    if (button !== undefined)
+      await page
+        .getByRole("button", { name: new RegExp(`^${button}`) })
+        .first()
+        .click();
     if (typed !== undefined) await page.getByLabel("Name", { exact: true }).fill(typed);
     await page.waitForTimeout(button === undefined ? 2500 : 1000);
     if (["messages", "letter", "correction"].includes(name)) {
@@ -82,7 +89,7 @@ try {
     }
     if (name === "correction") {
       await page.getByRole("link", { name: "Edit and resend" }).click();
-      await page.getByText("The correction goes").waitFor();
+      await page.getByText("This letter has failed in").waitFor();
     }
     if (isManual) await page.waitForTimeout(15_000);
     for (const [width, colorScheme] of looks) {

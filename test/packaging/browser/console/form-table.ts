@@ -1,0 +1,265 @@
+// Takes each form through an invalid text, an emptied field, and typing in the middle.
+import assert from "node:assert/strict";
+import { eventually } from "../../hosts/programs.ts";
+import type { Scene } from "./user.ts";
+
+export interface FormRow {
+  /** Opens the form. */
+  open(scene: Scene): Promise<unknown>;
+  readonly label: string;
+  /** A text with its mistake. Undefined if the field accepts any text. */
+  readonly invalid?: readonly [text: string, mistake: RegExp];
+  /** The mistake of the emptied field. Undefined if it may be empty. */
+  readonly emptied?: RegExp;
+  /** A valid text. The user types its first and last character, and then the others between them. */
+  readonly text: string;
+  /** The button to click. Default: the user presses Enter. */
+  readonly button?: string;
+  /** What the page shows afterwards, or a function that resolves with what the cluster has, and its expected result. */
+  readonly outcome: RegExp | readonly [read: (scene: Scene) => Promise<unknown>, expected: unknown];
+}
+
+const FIELDS = [
+  { name: "quantity", type: "int" },
+  { name: "amount", type: "double" },
+  { name: "items", type: { type: "array", items: "string" } },
+];
+const ORDER = { type: "JSON", schema: JSON.stringify({ type: "record", name: "Order", fields: FIELDS }) };
+const WHOLE = /whole number/;
+
+const page =
+  (path: string, ...clicks: string[]) =>
+  ({ user }: Scene) =>
+    user.open(path, ...clicks);
+
+const withMessages = (open: FormRow["open"]) => async (scene: Scene) => {
+  await using producer = await scene.client.createProducer({ topic: "orders", batchingEnabled: false });
+  for (let n = 0; n < 12; n++) await producer.send(JSON.stringify({ n }));
+  await open(scene);
+};
+
+async function openOrder({ admin, user }: Scene): Promise<void> {
+  await admin.schemas.post("orders", ORDER);
+  await user.open("topic/produce?topic=orders");
+}
+
+/** Resolves with the only message of the topic, so an earlier, invalid text must not have been sent. */
+async function sent({ admin, client }: Scene) {
+  assert.equal((await admin.topics.stats("orders")).msgInCounter, 1);
+  await using consumer = await client.subscribe({ topic: "orders", subscription: "billing" });
+  return await consumer.receive();
+}
+
+const sentField = (name: string) => async (scene: Scene) => JSON.parse((await sent(scene)).text())[name];
+const policy = (name: string) => (scene: Scene) =>
+  scene.admin.request("GET", `/admin/v2/namespaces/public/default/${name}`);
+const quota = (type: string, field: string) => async (scene: Scene) =>
+  (await policy("backlogQuotaMap")(scene))[type][field];
+
+const editPolicy = (title: string, units: Record<string, string>) => async (scene: Scene) => {
+  await scene.user.open("namespace?namespace=public/default", `Edit ${title}`);
+  for (const [label, unit] of Object.entries(units)) await scene.user.choose(`${label}: unit`, unit);
+};
+
+export const FORMS: Readonly<Record<string, FormRow>> = {
+  "a whole number of a message": {
+    open: openOrder,
+    label: "quantity",
+    invalid: ["5-", /quantity must be/],
+    emptied: /quantity must be/,
+    text: "-125",
+    outcome: [sentField("quantity"), -125],
+  },
+  "a new topic": {
+    open: page("", "New topic…"),
+    label: "Name",
+    invalid: ["a/b", /slash/],
+    emptied: /Enter a name/,
+    text: "refunds",
+    outcome: [({ admin }) => admin.subscriptions.list("refunds"), []],
+  },
+  "the filter of messages": {
+    open: withMessages(page("topic/messages?topic=orders")),
+    label: "Filter",
+    invalid: ["value.n >", /ends where/],
+    text: "not value.n > 0",
+    outcome: /Size\s+[^{]+\{"n":0\}[^{]*$/,
+  },
+  "a fraction of a message": {
+    open: openOrder,
+    label: "amount",
+    invalid: ["1e", /amount must be/],
+    emptied: /amount must be/,
+    text: "-2.5e3",
+    outcome: [sentField("amount"), -2500],
+  },
+  "a list of a message": {
+    open: openOrder,
+    label: "items (JSON)",
+    invalid: ['["a",]', /not valid JSON/],
+    emptied: /not valid JSON/,
+    text: '["a", "b"]',
+    button: "Send message",
+    outcome: [sentField("items"), ["a", "b"]],
+  },
+  "the key of a message": {
+    open: page("topic/produce?topic=orders"),
+    label: "Key",
+    text: " ada ",
+    outcome: [async (scene) => (await sent(scene)).key, " ada "],
+  },
+  "the delay of a message": {
+    open: page("topic/produce?topic=orders"),
+    label: "Deliver after, in seconds",
+    invalid: ["-5", /not negative/],
+    text: "3600",
+    outcome: [async (scene) => (await sent(scene)).key, undefined],
+  },
+  "a property of a message": {
+    async open({ user }) {
+      await user.open("topic/produce?topic=orders", "Add a property", "Add a property");
+      await user.type("Property 1", "a");
+      await user.type("Value of property 2", "x=y");
+    },
+    label: "Property 2",
+    invalid: ["a", /Another property/],
+    emptied: /Enter a name/,
+    text: "b=c",
+    outcome: [async (scene) => ({ ...(await sent(scene)).properties }), { a: "", "b=c": "x=y" }],
+  },
+  "the partitions of a new topic": {
+    async open({ user }) {
+      await user.open("", "New topic…");
+      await user.type("Name", "refunds");
+    },
+    label: "Partitions",
+    invalid: ["-2", /from 0/],
+    text: "012",
+    outcome: [({ admin }) => admin.topics.partitions("refunds"), 12],
+  },
+  "more partitions": {
+    async open({ admin, user }) {
+      await admin.topics.createPartitioned("refunds", 2);
+      await user.open("topic/settings?topic=refunds", "Add partitions…");
+    },
+    label: "Partitions in all",
+    invalid: ["2", /from 3/],
+    emptied: /from 3/,
+    text: "012",
+    outcome: [({ admin }) => admin.topics.partitions("refunds"), 12],
+  },
+  "a new tenant": {
+    open: page("tenants", "New tenant…"),
+    label: "Name",
+    invalid: ["public", /exists/],
+    emptied: /Enter a name/,
+    text: "acme",
+    outcome: [({ admin }) => admin.namespaces.list("acme"), []],
+  },
+  "a new namespace": {
+    open: page("tenants", "New namespace…"),
+    label: "Name",
+    invalid: ["a b", /consists of/],
+    emptied: /Enter a name/,
+    text: "shop",
+    outcome: /\w+\/shop/,
+  },
+  "a new subscription": {
+    open: page("topic/subscriptions?topic=orders", "New subscription…"),
+    label: "Name",
+    invalid: ["billing", /exists/],
+    emptied: /Enter a name/,
+    text: "audit",
+    outcome: [async ({ admin }) => (await admin.subscriptions.list("orders")).sort(), ["audit", "billing"]],
+  },
+  "a skip": {
+    open: withMessages(page("topic/subscriptions?topic=orders", "Skip…")),
+    label: "Number of entries",
+    invalid: ["1.5", WHOLE],
+    emptied: WHOLE,
+    text: "010",
+    button: "Skip 10 messages",
+    outcome: [async ({ admin }) => (await admin.topics.stats("orders")).subscriptions.billing?.msgBacklog, 2],
+  },
+  "a retention": {
+    open: editPolicy("Retention", { Time: "minutes", Size: "unlimited" }),
+    label: "Time",
+    invalid: ["-5", WHOLE],
+    emptied: WHOLE,
+    text: "125",
+    outcome: [policy("retention"), { retentionTimeInMinutes: 125, retentionSizeInMB: -1 }],
+  },
+  "a time to live": {
+    open: editPolicy("Time to live", { Time: "minutes" }),
+    label: "Time",
+    invalid: ["1e3", WHOLE],
+    emptied: WHOLE,
+    text: "125",
+    outcome: [policy("messageTTL"), 7500],
+  },
+  "a quota by size": {
+    open: editPolicy("Backlog quota by size", { Size: "KiB" }),
+    label: "Size",
+    invalid: ["1,5", WHOLE],
+    emptied: WHOLE,
+    text: "125",
+    outcome: [quota("destination_storage", "limitSize"), 128_000],
+  },
+  "a quota by age": {
+    open: editPolicy("Backlog quota by age", { Age: "seconds" }),
+    label: "Age",
+    invalid: ["x", WHOLE],
+    emptied: WHOLE,
+    text: "125",
+    outcome: [quota("message_age", "limitTime"), 125],
+  },
+  "the topic for dead letters": {
+    async open({ client, user }) {
+      const properties = { REAL_TOPIC: "persistent://public/default/refunds", ORIGIN_MESSAGE_ID: "1:1:-1" };
+      await client.send("refunds-bank-DLQ", "letter", { properties });
+      await user.open("topic/letters?topic=refunds-bank-DLQ", "Return all 1");
+      await user.choose("Send to", "Another topic");
+    },
+    label: "Topic",
+    invalid: ["a/b", /name of a topic/],
+    emptied: /name of a topic/,
+    text: "orders",
+    outcome: [async (scene) => (await sent(scene)).text(), "letter"],
+  },
+  "a capacity": {
+    open: page("capacity"),
+    label: "MB/s that producers send",
+    invalid: ["1,5", /must be/],
+    emptied: /must be/,
+    text: "100",
+    outcome: /467\sMB\/s/,
+  },
+  "the start of messages": {
+    open: withMessages(page("topic/messages?topic=orders&start=at")),
+    label: "Time or id",
+    text: "120m",
+    outcome: /\{"n":11\}/,
+  },
+  "the search for topics": { open: page(""), label: "Part of the name", text: "absent", outcome: /contains “absent”/ },
+};
+
+export async function checkForm(row: FormRow, scene: Scene): Promise<void> {
+  const { label, invalid, emptied, text, button, outcome } = row;
+  const { user } = scene;
+  const send = (): Promise<void> => (button === "Send message" ? user.click(button) : user.press("\n"));
+  await row.open(scene);
+  for (const [typed, mistake] of [invalid ?? [], ["", emptied] as const]) {
+    await user.type(label, typed ?? "");
+    assert.equal(await user.textIn(label), typed ?? "");
+    if (mistake === undefined) continue;
+    await send();
+    await user.seesMistake(label, mistake);
+  }
+  await user.type(label, `${text.at(0)}${text.at(-1)}`);
+  await user.insert(text.slice(1, -1));
+  assert.equal(await user.textIn(label), text);
+  await user.waitsForPreview();
+  await (button === undefined ? user.press("\n") : user.click(button));
+  if (outcome instanceof RegExp) await user.sees(outcome);
+  else await eventually(async () => assert.deepEqual(await outcome[0](scene), outcome[1]));
+}

@@ -1,0 +1,166 @@
+// Checks that the console sends what was typed, and says what will be lost. The suite `hosts` runs the tables in WebKit.
+import { type KeySharedPolicy, PulsarClient } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { startCluster } from "@pulsewire/server";
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { root } from "../../../support/bundle.ts";
+import { launchChromium } from "../../../support/chromium.ts";
+import { outputOf } from "../../../support/process.ts";
+import { firstOf, forSuite } from "../../../support/suite-options.ts";
+import { openPage } from "../open-page.ts";
+import { CONFIRMATIONS, checkConfirmation } from "./confirmation-table.ts";
+import { ConsolePage } from "./console-page.ts";
+import { checkForm, FORMS } from "./form-table.ts";
+import { type Driver, inScene } from "./user.ts";
+
+beforeAll(async () => {
+  await outputOf(process.execPath, ["packages/console/scripts/build.mjs", "--if-needed"], root);
+});
+const browser = forSuite(launchChromium);
+
+async function openDriver(): Promise<Driver> {
+  const page = await openPage(browser());
+  return {
+    open: (url) => page.goto(url),
+    evaluate: (expression) => page.evaluate(expression),
+    clickAt: (xpath) => page.locator(`xpath=${xpath}`).click(),
+    async press(keys) {
+      for (const key of keys) await (key === "\b" ? page.keyboard.press("Backspace") : page.keyboard.type(key));
+    },
+  };
+}
+
+describe("an invalid text, an emptied field and typing in the middle", () => {
+  it.for(firstOf(Object.entries(FORMS), 5))("%s", async ([, row]) => {
+    await inScene(await openDriver(), (scene) => checkForm(row, scene));
+  });
+});
+
+describe("messages that arrive before the confirmation", () => {
+  it.for(firstOf(Object.entries(CONFIRMATIONS), 2))("%s", async ([, row]) => {
+    await inScene(await openDriver(), (scene) => checkConfirmation(row, scene));
+  });
+});
+
+async function start() {
+  const cluster = await startCluster();
+  onTestFinished(() => cluster.close());
+  const client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  onTestFinished(() => client.close());
+  const admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl });
+  await admin.subscriptions.create("orders", "billing");
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  const button = (name: string) => view.page.getByRole("button", { name, exact: true });
+  return { client, admin, view, page: view.page, button };
+}
+
+it("resends untouched texts exactly, and keeps the line breaks of an edited value", async () => {
+  const { client, view, page, button } = await start();
+  const consumer = await client.subscribe({ topic: "orders", subscription: "billing" });
+  const [key, properties] = ["a\r\nb", { note: "ring twice\r\nfloor=3", " a=b ": "", region: "eu" }];
+  const id = await client.send("orders", "one\r\ntwo\nthree\r", { key, properties });
+  await consumer.receive();
+  await view.open(`topic/produce?topic=orders&copy=${id}`);
+  await page.getByLabel("Value", { exact: true }).press("ControlOrMeta+Home");
+  await page.keyboard.type("zero\n");
+  await page.getByLabel("Value of property 3").fill("us");
+  await view.isAccessible("the properties");
+  await button("Send message").click();
+  const copy = await consumer.receive(30_000);
+  expect([copy.text(), copy.key]).toEqual(["zero\r\none\r\ntwo\nthree\r", key]);
+  expect({ ...copy.properties }).toEqual({ ...properties, region: "us" });
+});
+
+it("asks for the name if it cannot count, and reports a failure after the dialog is closed", async () => {
+  const { admin, view, page, button } = await start();
+  await view.open("topic/settings?topic=orders");
+  await page.route(/internalStats/, (route) => route.fulfill({ status: 500, json: { reason: "No bookies" } }));
+  let answer = (): void => undefined;
+  const mayAnswer = new Promise<void>((resolve) => {
+    answer = resolve;
+  });
+  await page.route(/default\/orders(\?.*)?$/, async (route) => {
+    await mayAnswer;
+    await route.fulfill({ status: 412, json: { reason: "Topic is fenced" } });
+  });
+  await button("Delete topic…").click();
+  await view.shows("The effect is unknown: No bookies");
+  expect(await button("Delete the topic").isDisabled()).toBe(true);
+  await page.getByLabel("Type orders to confirm").pressSequentially("orders\n");
+  await button("Delete the topic").click();
+  await button("Continue in the background").click();
+  await view.shows("Working …");
+  answer();
+  await page.getByRole("region", { name: "Actions" }).getByText("Topic is fenced").waitFor();
+  await view.isAccessible("a report");
+  expect(await admin.subscriptions.list("orders")).toEqual(["billing"]);
+});
+
+it("starts a count two seconds after the last one has ended", async () => {
+  const { view, page, button } = await start();
+  await view.open("topic/settings?topic=orders");
+  await button("Delete topic…").click();
+  await page.waitForResponse(/internalStats/);
+  const endedMs = performance.now();
+  await page.waitForRequest(/internalStats/);
+  expect(performance.now() - endedMs).toBeGreaterThan(1500);
+});
+
+it.for<[string, KeySharedPolicy, string?]>([
+  ["out of order", { mode: "AutoSplit", allowOutOfOrderDelivery: true }],
+  ["sticky", { mode: "Sticky", ranges: [[0, 65_000]] }],
+  ["sticky without room", { mode: "Sticky", ranges: [[0, 65_535]] }, "Stop a consumer first"],
+])("skips the blocking message of a Key_Shared subscription: %s", async ([, keySharedPolicy, advice]) => {
+  const { client, admin, view, button } = await start();
+  const options = { topic: "orders", subscription: "billing", type: "Key_Shared", keySharedPolicy } as const;
+  const consumer = await client.subscribe(options);
+  await client.send("orders", "reminder", { key: "ann", deliverAfterMs: 3_600_000 });
+  const { ledgerId } = await client.send("orders", "poison", { key: "bob" });
+  await consumer.receive();
+  await view.open("topic/subscriptions?topic=orders");
+  await button("Skip…").click();
+  if (advice !== undefined) {
+    await view.shows(advice);
+    await consumer.close();
+  }
+  await view.shows(`${ledgerId}:1 message`);
+  await button("Skip 1 message").click();
+  await view.shows("Done.");
+  const { cursors } = await admin.topics.internalStats("orders");
+  expect(cursors.billing?.individuallyDeletedMessages).toBe(`[(${ledgerId}:0..${ledgerId}:1]]`);
+});
+
+it("names the field of an incompatible schema, and drops the verdict when the text changes", async () => {
+  const { admin, view, page, button } = await start();
+  const order = (type: string): string =>
+    JSON.stringify({ type: "record", name: "Order", fields: [{ name: "id", type }] });
+  await admin.schemas.post("orders", { type: "AVRO", schema: order("string") });
+  await view.open("topic/schema?topic=orders");
+  await page.getByRole("textbox", { name: "Definition" }).fill(order("int"));
+  await button("Check compatibility").click();
+  await view.shows(/not compatible.*version 0: in the field id/);
+  await page.getByRole("textbox", { name: "Definition" }).pressSequentially("/");
+  await view.shows("This is not valid JSON");
+  expect(await page.getByText("not compatible").count()).toBe(0);
+});
+
+it("shows a large JSON number as a number", async () => {
+  const { client, view } = await start();
+  const id = await client.send("orders", '{"id":12345678901234567890123}');
+  await view.open(`topic/messages?topic=orders&message=${id}`);
+  await view.shows('{"id":12345678901234567890123}');
+  await view.shows('"id": 12345678901234567890123');
+});
+
+it("stops an import, and says how many messages it has sent", async () => {
+  const { admin, view, page, button } = await start();
+  await view.open("topic/produce?topic=orders");
+  const buffer = Buffer.from('{"value":"a"}\n'.repeat(50_000));
+  await page.getByLabel(/^A file with/).setInputFiles({ name: "orders.jsonl", mimeType: "text/plain", buffer });
+  await button("Send 50,000 messages").click();
+  await view.shows(/Sent [1-9][\d,]* of 50,000/);
+  await button("Stop").click();
+  await view.shows("Stopped.");
+  const { msgInCounter } = await admin.topics.stats("orders");
+  await view.shows(`Stopped. ${msgInCounter.toLocaleString("en")} messages sent.`);
+});
