@@ -16,9 +16,9 @@ import type { DialogProps } from "./dialog-props.ts";
 
 /** Lists entries of the backlog of one partition, and drops exactly these. */
 export function SkipDialog({ topic, subscription, type, onClose }: DialogProps): ReactNode {
-  // A later explanation must not change the partition while the user reads the preview.
-  const [explained] = useState(useExplainedPartition(topic, subscription));
-  const { partition, choice } = usePartition(topic, explained);
+  const explained = useExplainedPartition(topic, subscription);
+  const [proposed, propose] = useState(explained);
+  const { partition, choice } = usePartition(topic, proposed);
   const nowMs = useControl().data?.now ?? Date.now();
   const index = partitionIndex(partition.name);
   const count = useField("1", (text) => (wholeNumberIn(text) >= 1 ? undefined : "Enter a whole number from 1 on."));
@@ -37,6 +37,8 @@ export function SkipDialog({ topic, subscription, type, onClose }: DialogProps):
   };
   const preview = usePreview((count.mistake ?? start.mistake) ? undefined : question);
   const plan = preview.answer;
+  // A later explanation must not change the partition while the user reads a plan.
+  if (plan === undefined && proposed !== explained) propose(explained);
   const verb = plan === undefined ? "Skip" : `Skip ${sizeOf(plan)}`;
   return (
     <Confirm title={`Skip messages of ${subscription}`} preview={preview} verb={verb} onClose={onClose}>

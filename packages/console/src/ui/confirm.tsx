@@ -35,20 +35,24 @@ export function Confirm(props: ConfirmProps): ReactNode {
   const needsName = change !== undefined && loss === "unknown";
   const state = action.run?.state;
   const isEnabled = state !== "stopped" && (!needsName || typed.value.trim() === name.trim());
-  const close = (
-    <button type="button" onClick={onClose}>
+  const close = (): void => {
+    action.dismiss();
+    onClose();
+  };
+  const cancel = (
+    <button type="button" onClick={close}>
       {state === "running" ? "Continue in the background" : state === "stopped" ? "Done" : "Cancel"}
     </button>
   );
   return (
-    <Dialog title={title} onClose={onClose}>
-      <Form {...{ action, title, verb }} task={isEnabled ? change : undefined} isLoss={!!loss} buttons={close}>
+    <Dialog title={title} onClose={close}>
+      <Form {...{ action, title, verb }} task={isEnabled ? change : undefined} isLoss={!!loss} buttons={cancel}>
         <fieldset className="plain" disabled={state === "running" || state === "stopped"}>
           {children}
           <p className="effect" aria-live="polite">
             {text}
           </p>
-          {needsName && <TextField label={`Type ${name} to confirm`} {...typed} />}
+          {needsName && <TextField label={`Type “${name}” to confirm`} {...typed} />}
         </fieldset>
         {commands.map((args) => (
           <Command key={args.join(" ")} args={args} />

@@ -27,8 +27,8 @@ export interface Action {
   readonly run: Run | undefined;
   /** Has no effect while a run is in progress. */
   start(title: string, task: Task): void;
-  /** Removes a failure, because its input has changed. */
-  forgetFailure(): void;
+  /** Removes a failed or stopped run, because the user has seen it and moved on. */
+  dismiss(): void;
 }
 
 /** Shows a run whose component is gone. */
@@ -43,12 +43,12 @@ export function useAction(onDone?: () => void): Action {
   const refresh = useRefresh();
   const report = useContext(ReportContext);
   const [run, setRun] = useState<Run>();
-  const own = useRef<{ isShown: boolean; run?: Run }>({ isShown: false }).current;
+  const own = useRef<{ isShown: boolean; run?: Run | undefined }>({ isShown: false }).current;
   useEffect(() => {
     own.isShown = true;
     return () => {
       own.isShown = false;
-      if (own.run?.state === "running") report(own.run);
+      if (own.run !== undefined && own.run.state !== "done") report(own.run);
     };
   }, [own, report]);
   const start = async (title: string, task: Task): Promise<void> => {
@@ -76,6 +76,10 @@ export function useAction(onDone?: () => void): Action {
   return {
     run,
     start: (title, task) => own.run?.state !== "running" && void start(title, task),
-    forgetFailure: () => run?.state === "failed" && setRun(undefined),
+    dismiss() {
+      if (own.run?.state !== "failed" && own.run?.state !== "stopped") return;
+      own.run = undefined;
+      setRun(undefined);
+    },
   };
 }
