@@ -5,7 +5,7 @@ import { PulsarClient } from "@pulsewire/client";
 import { startPlaygroundSite } from "../../docs/site/playground-site.ts";
 import { CONFIRMATIONS, checkConfirmation } from "../browser/console/confirmation-table.ts";
 import { checkForm, FORMS } from "../browser/console/form-table.ts";
-import { inScene, type Scene } from "../browser/console/user.ts";
+import { inScene } from "../browser/console/user.ts";
 import { eventually, listening, serve } from "./programs.ts";
 import { type Browser, type BrowserName, openBrowser } from "./web-driver.ts";
 
@@ -22,15 +22,13 @@ export async function checkPages(command: string, name: BrowserName): Promise<vo
 }
 
 async function checkTables(browser: Browser): Promise<void> {
-  const checks = [
-    ...Object.entries(FORMS).map(([name, row]) => [name, (scene: Scene) => checkForm(row, scene)] as const),
-    ...Object.entries(CONFIRMATIONS).map(
-      ([name, row]) => [name, (scene: Scene) => checkConfirmation(row, scene)] as const,
-    ),
-  ];
-  for (const [name, check] of checks) {
+  for (const [name, row] of Object.entries(FORMS)) {
     console.log(name);
-    await inScene(browser, check);
+    await inScene(browser, (scene) => checkForm(row, scene), row.needsToken);
+  }
+  for (const [name, row] of Object.entries(CONFIRMATIONS)) {
+    console.log(name);
+    await inScene(browser, (scene) => checkConfirmation(row, scene));
   }
 }
 

@@ -6,15 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { expect } from "vitest";
 import { openPage } from "../open-page.ts";
 import { ConsolePage } from "./console-page.ts";
-
-/** Accepts any token as the name of a role. */
-export const authenticator = {
-  authenticate: async (_method: string, data: Uint8Array): Promise<string> => {
-    const role = new TextDecoder().decode(data);
-    if (role === "") throw new Error("no token");
-    return role;
-  },
-};
+import { authenticator } from "./user.ts";
 
 export async function checkAccess(browser: Browser): Promise<void> {
   await using cluster = await startCluster({

@@ -6,6 +6,7 @@ import type { Scene } from "./user.ts";
 export interface FormRow {
   /** Opens the form. */
   open(scene: Scene): Promise<unknown>;
+  readonly needsToken?: boolean;
   readonly label: string;
   /** A text with its mistake. Undefined if the field accepts any text. */
   readonly invalid?: readonly [text: string, mistake: RegExp];
@@ -48,6 +49,13 @@ async function sent({ admin, client }: Scene) {
   assert.equal((await admin.topics.stats("orders")).msgInCounter, 1);
   await using consumer = await client.subscribe({ topic: "orders", subscription: "billing" });
   return await consumer.receive();
+}
+
+async function delaySeconds(scene: Scene): Promise<number> {
+  const { messageId, publishTime } = await sent(scene);
+  const path = `/admin/v2/persistent/public/default/orders/ledger/${messageId.ledgerId}/entry/${messageId.entryId}`;
+  const { headers } = await fetch(`${scene.user.adminUrl}${path}`);
+  return Math.round((Date.parse(headers.get("x-pulsar-deliver-at-time") ?? "") - publishTime) / 60_000) * 60;
 }
 
 const sentField = (name: string) => async (scene: Scene) => JSON.parse((await sent(scene)).text())[name];
@@ -113,7 +121,7 @@ export const FORMS: Readonly<Record<string, FormRow>> = {
     label: "Deliver after, in seconds",
     invalid: ["-5", /not negative/],
     text: "3600",
-    outcome: [async (scene) => (await sent(scene)).key, undefined],
+    outcome: [delaySeconds, 3600],
   },
   "a property of a message": {
     async open({ user }) {
@@ -225,6 +233,53 @@ export const FORMS: Readonly<Record<string, FormRow>> = {
     emptied: /name of a topic/,
     text: "orders",
     outcome: [async (scene) => (await sent(scene)).text(), "letter"],
+  },
+  "a value without fields": {
+    async open({ admin, user }) {
+      await admin.schemas.post("orders", { type: "INT32", schema: "" });
+      await user.open("topic/produce?topic=orders");
+    },
+    label: "Value",
+    invalid: ["5-", /./],
+    emptied: /./,
+    text: "-125",
+    button: "Send message",
+    outcome: [async (scene) => Buffer.from((await sent(scene)).data).readInt32BE(), -125],
+  },
+  "the first entry of a skip": {
+    open: withMessages(async ({ client, user }) => {
+      await client.subscribe({ topic: "orders", subscription: "billing", type: "Shared" });
+      await user.open("topic/subscriptions?topic=orders", "Skip…");
+    }),
+    label: "First entry",
+    invalid: ["4", /ledger:entry/],
+    text: "0:11:-1",
+    button: "Skip 1 message",
+    outcome: [
+      async ({ admin }) => (await admin.topics.internalStats("orders")).cursors.billing?.individuallyDeletedMessages,
+      "[(0:10..0:11]]",
+    ],
+  },
+  "the sign-in": {
+    open: page(""),
+    needsToken: true,
+    label: "Token",
+    invalid: ["  ", /Enter a token/],
+    emptied: /Enter a token/,
+    text: "admin",
+    outcome: /1 topic/,
+  },
+  "the own tenant": {
+    async open({ admin, user }) {
+      await admin.tenants.update("public", { allowedClusters: ["standalone"], adminRoles: ["guest"] });
+      await user.open("");
+      await user.type("Token", "guest\n");
+    },
+    needsToken: true,
+    label: "Tenant or namespace",
+    emptied: /Enter a name/,
+    text: "public",
+    outcome: /1 topic/,
   },
   "a capacity": {
     open: page("capacity"),

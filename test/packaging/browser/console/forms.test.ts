@@ -32,7 +32,7 @@ async function openDriver(): Promise<Driver> {
 
 describe("an invalid text, an emptied field and typing in the middle", () => {
   it.for(firstOf(Object.entries(FORMS), 5))("%s", async ([, row]) => {
-    await inScene(await openDriver(), (scene) => checkForm(row, scene));
+    await inScene(await openDriver(), (scene) => checkForm(row, scene), row.needsToken);
   });
 });
 
@@ -86,7 +86,7 @@ it("asks for the name if it cannot count, and reports a failure after the dialog
   await button("Delete topic…").click();
   await view.shows("The effect is unknown: No bookies");
   expect(await button("Delete the topic").isDisabled()).toBe(true);
-  await page.getByLabel("Type orders to confirm").pressSequentially("orders\n");
+  await page.getByLabel("Type “orders” to confirm").pressSequentially("orders\n");
   await button("Delete the topic").click();
   await button("Continue in the background").click();
   await view.shows("Working …");

@@ -14,9 +14,10 @@ import { outputOf, type ServerAddress, startGateway } from "../../../support/pro
 import { startRealBroker } from "../../../support/real-broker.ts";
 import { chosenServer, forSuite, runsAll } from "../../../support/suite-options.ts";
 import { openPage } from "../open-page.ts";
-import { authenticator, signIn } from "./check-access.ts";
+import { signIn } from "./check-access.ts";
 import { ConsolePage } from "./console-page.ts";
 import { argumentsOf, Twins } from "./twins.ts";
+import { authenticator } from "./user.ts";
 
 const SERVER = chosenServer("ours", "real");
 /** A name that a shell would run or split, and a page would render. */

@@ -1,6 +1,6 @@
 // A user of the console in any browser, for the tables that run in Chromium and in WebKit.
 import assert from "node:assert/strict";
-import { PulsarClient } from "@pulsewire/client";
+import { PulsarClient, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startWithControl } from "../../../../packages/server/src/start/start-cluster.ts";
 import { eventually } from "../../hosts/programs.ts";
@@ -23,11 +23,27 @@ export interface Scene {
 
 const SETTINGS = { forceDeleteTenantAllowed: true, forceDeleteNamespaceAllowed: true };
 
+/** Accepts any token as the name of a role. */
+export const authenticator = {
+  authenticate: async (_method: string, data: Uint8Array): Promise<string> => {
+    const role = new TextDecoder().decode(data);
+    if (role === "") throw new Error("no token");
+    return role;
+  },
+};
+
+const GUARDED = { authenticator, settings: { authorizationEnabled: true, superUserRoles: ["admin"] } };
+
 /** Runs steps on a new cluster, which has the topic `orders` with the subscription `billing`. */
-export async function inScene(driver: Driver, steps: (scene: Scene) => Promise<void>): Promise<void> {
-  await using cluster = await startWithControl({ consoleControl: true, settings: SETTINGS });
-  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-  const admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl });
+export async function inScene(
+  driver: Driver,
+  steps: (scene: Scene) => Promise<void>,
+  needsToken = false,
+): Promise<void> {
+  await using cluster = await startWithControl(needsToken ? GUARDED : { consoleControl: true, settings: SETTINGS });
+  const credentials = needsToken ? { authentication: tokenAuthentication("admin") } : {};
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl, ...credentials });
+  const admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl, ...credentials });
   await admin.subscriptions.create("orders", "billing");
   await steps({ user: new User(driver, cluster.adminUrl), client, admin });
   await driver.open("about:blank");
@@ -41,22 +57,26 @@ const elementAt = (xpath: string): string =>
 
 export class User {
   readonly #driver: Driver;
-  readonly #adminUrl: string;
+  readonly adminUrl: string;
 
   constructor(driver: Driver, adminUrl: string) {
     this.#driver = driver;
-    this.#adminUrl = adminUrl;
+    this.adminUrl = adminUrl;
   }
 
   /** Opens a page, and clicks buttons or labels. */
   async open(path: string, ...clicks: readonly string[]): Promise<void> {
-    await this.#driver.open(`${this.#adminUrl}/console/${path}`);
+    await this.#driver.open(`${this.adminUrl}/console/${path}`);
     for (const name of clicks) await this.click(name);
   }
 
   /** Clicks the last enabled button or label whose text starts with a name. */
   async click(name: string, region?: string): Promise<void> {
-    await this.#driver.clickAt(buttonAt(name, region));
+    const button = buttonAt(name, region);
+    // A part that is still loading would move the button away from the pointer.
+    const isSteady = `${elementAt(button)} !== null && document.querySelector(".loading") === null`;
+    await eventually(async () => assert(await this.#driver.evaluate(isSteady), `The page lacks ${name}`));
+    await this.#driver.clickAt(button);
   }
 
   async tickFirstRow(): Promise<void> {
