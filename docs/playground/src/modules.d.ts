@@ -15,6 +15,10 @@ declare module "web-console-letters" {
     readonly admin: PulsarAdmin;
     client(): Promise<PulsarClient>;
   }
-  export function stretchesOf(cluster: Cluster, names: readonly string[]): Promise<object[]>;
+  export function stretchesOf(
+    cluster: Cluster,
+    names: readonly string[],
+    subscription?: string,
+  ): Promise<{ entries: number }[]>;
   export function opennessIn(stretch: object | undefined): (id: MessageId) => boolean;
 }

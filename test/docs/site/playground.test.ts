@@ -273,6 +273,57 @@ it("counts only the open dead letters", async () => {
   await eventually(counts).toMatchObject({ dead: 1, repeated: 0, lost: 0 });
 });
 
+it.each([
+  ["while workers run", false],
+  ["while no worker runs", true],
+])("counts a letter that is corrected %s as handled once", async (_, isStopped) => {
+  const { frame, click, counts, sees, flows, toggleAll } = await open();
+  await click("Fail an order");
+  await sees("is now a dead letter");
+  await frame.getByRole("table", { name: "Dead letters" }).getByRole("link").first().click();
+  await frame.getByRole("link", { name: "Edit and resend" }).click();
+  const editor = await frame.locator("body").evaluate(() => location.href);
+  if (isStopped) {
+    await toggleAll("worker", "in-use", "idle");
+    await frame.locator("body").evaluate((_, url) => history.pushState(null, "", url), editor);
+  }
+  await frame.getByLabel("card").selectText();
+  await frame.getByLabel("card").pressSequentially("valid");
+  await frame.getByRole("button", { name: "Send message" }).click();
+  if (isStopped) {
+    await eventually(async () => {
+      const { sent, handled, dead, waiting } = await counts();
+      return { dead, uncounted: sent - handled - waiting };
+    }).toEqual({ dead: 0, uncounted: 0 });
+    await click(/^Restart worker-1/);
+  } else await sees(/Order \d+ was corrected, and a worker has charged it/);
+  await flows();
+  expect(await counts()).toMatchObject({ dead: 0, repeated: 0, lost: 0 });
+});
+
+it("tells nothing but the outage while all brokers are dead", async () => {
+  const { page, click, count, counts, flows, nodes, toggle, toggleAll, sees } = await open();
+  await flows();
+  const [bookie] = await nodes("bookie", "in-use");
+  await toggleAll("broker", "in-use", "idle");
+  for (const act of [
+    () => click(/^Kill worker-2/),
+    () => click(/^Start worker-4/),
+    () => toggle(bookie),
+    () => page.getByLabel("Shared", { exact: true }).check(),
+    () => click("Fail an order"),
+  ]) {
+    const waiting = await count("waiting");
+    await act();
+    // The page draws the counters and the caption together.
+    await eventually(() => count("waiting")).toBeGreaterThan(Math.min(waiting, 11));
+    expect(await page.locator("#story").textContent()).toBe("No broker is left to own the topic, so no order moves.");
+  }
+  await toggle((await nodes("broker", "dead"))[0]);
+  await sees("is back, and owns the topic");
+  await eventually(counts).toMatchObject({ dead: 1, lost: 0 });
+});
+
 it("gives the orders to the workers as each subscription type does, and makes dead letters with each", async () => {
   const { page, frame, click, crew, counts, flows, sees, nodes } = await open();
   const charges = () => page.locator(".charges").allTextContents();

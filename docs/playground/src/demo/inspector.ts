@@ -10,6 +10,7 @@ import { type Placement, placementIn } from "./placement.ts";
 import type { Position, Progress, Tally } from "./tally.ts";
 
 const TOPIC_PATH = "/admin/v2/persistent/public/default/orders";
+const RETRY_TOPIC = "persistent://public/default/orders-billing-RETRY";
 const INTERVAL_MS = 500;
 const ANSWER_MS_MAX = 1500;
 
@@ -22,8 +23,8 @@ export class Inspector {
   readonly #tally: Tally;
   readonly #journeys: Journeys;
   #reader: Reader<Order> | undefined;
-  /** The ids of the dead letters that were open at the last look. */
-  #openLetters: MessageId[] = [];
+  /** The dead letters that were open at the last look. */
+  #openLetters: { messageId: MessageId; orderId: number | undefined }[] = [];
   #placement: Placement | undefined;
   /** Whether the answer that is on its way was requested before `forgetPlacement`. */
   #isReadOutdated = false;
@@ -91,16 +92,23 @@ export class Inspector {
     });
     while (await this.#reader.hasMessageAvailable()) {
       const letter = await this.#reader.readNext();
-      this.#openLetters.push(letter.messageId);
-      const id = orderIdOf(letter);
-      if (id === undefined) continue;
-      this.#tally.deadLettered(id);
-      this.#journeys.deadLettered(id);
+      const orderId = orderIdOf(letter);
+      this.#openLetters.push({ messageId: letter.messageId, orderId });
+      this.#tally.deadLettered(orderId);
+      if (orderId !== undefined) this.#journeys.deadLettered(orderId);
     }
-    if (this.#openLetters.length === 0) return;
+    if (this.#openLetters.length === 0 && this.#tally.letters.returned === 0) return;
     const [stretch] = await stretchesOf(this.#cluster, [this.#reader.topic]);
-    this.#openLetters = this.#openLetters.filter(opennessIn(stretch));
-    this.#tally.openLetters = this.#openLetters.length;
+    const returned = await this.#countReturned();
+    const isOpen = opennessIn(stretch);
+    this.#openLetters = this.#openLetters.filter(({ messageId }) => isOpen(messageId));
+    this.#tally.letters = { open: this.#openLetters.map(({ orderId }) => orderId), returned };
+  }
+
+  /** Returned letters reach the workers through the subscription's retry topic. */
+  async #countReturned(): Promise<number> {
+    const [stretch] = await stretchesOf(this.#cluster, [RETRY_TOPIC], "billing");
+    return stretch?.entries ?? 0;
   }
 }
 

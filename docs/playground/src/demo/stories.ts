@@ -27,7 +27,6 @@ export function brokerStory({ brokers, inspector, tally }: Demo, id: string, bef
   const repeatedBefore = tally.counts.repeated;
   let roundEnd: number | undefined;
   return () => {
-    if (brokers.living === 0) return `${name} is dead, and no broker is left to own the topic.`;
     const owner = inspector.placement?.owner;
     if (owner === undefined || brokers.dead.has(owner)) {
       return {
@@ -64,9 +63,8 @@ export function bookieStory({ bookies, inspector }: Demo, id: string, before: re
       return isWhole ? `${name} is back as a spare, so nothing had to move.` : { soFar: `${name} is back.` };
     }
     if (bookies.living < ENSEMBLE_SIZE) return `${name} is dead, and too few bookies are left for three copies.`;
-    if (ensemble === undefined || ensemble.includes(id)) {
-      return { soFar: `${name} is dead, and the ledger has not replaced it yet.` };
-    }
+    if (ensemble === undefined) return { soFar: `${name} is dead, and no broker reports the ledger's ensemble.` };
+    if (ensemble.includes(id)) return { soFar: `${name} is dead, and the ledger has not replaced it yet.` };
     if (before === undefined) return `${name} is dead, and the open ledger does not use it.`;
     if (!before.includes(id)) return `${name} is dead, but the open ledger does not use it, so its ensemble stays.`;
     if (ensemble.some((bookie) => bookies.dead.has(bookie))) {
@@ -111,7 +109,7 @@ export function killedWorkerStory({ crew, inspector }: Demo, { name }: Worker, c
       const moved = customers.filter((customer) => crew.keys.get(customer) === heir);
       return moved.length === 0 ? [] : [`of ${list.format(moved)} to ${heir.name}`];
     });
-    if (moves.length === 0) return { soFar: `${name} is dead, and its customers have not ordered again yet.` };
+    if (moves.length === 0) return { soFar: `${name} is dead, and no other worker has served its customers yet.` };
     const sentence = `${name} is dead, so the broker has given the orders ${moves.join(", and those ")}.`;
     return customers.every((customer) => crew.keys.has(customer)) ? sentence : { soFar: sentence };
   };
@@ -139,13 +137,20 @@ function rejection(workers: readonly Worker[]): string {
   return `The broker has rejected ${names} with ConsumerBusy, because Exclusive ${SHARING.Exclusive}.`;
 }
 
-export function failureStory({ journeys }: Demo, orderId: number): Story {
+/** Follows an order until a worker has charged it, because the visitor can return its letter in the console. */
+export function failureStory({ journeys, tally }: Demo, orderId: number): Story {
+  const name = `Order ${orderId}`;
   return () => {
+    const state = tally.stateOf(orderId);
+    if (state === "handled") return `${name} was corrected, and a worker has charged it.`;
+    if (state === "lost") return { soFar: `${name} is lost, because the subscription no longer has it.` };
     const failure = journeys.failures.get(orderId);
-    if (failure === undefined) return { soFar: `Order ${orderId} has an expired card, and waits for a worker.` };
-    const { attempts, worker, isDeadLetter } = failure;
-    if (isDeadLetter) return `Order ${orderId} has failed ${attempts} times, and is now a dead letter.`;
-    return { soFar: `Order ${orderId} has an expired card, so attempt ${attempts} has failed on ${worker}.` };
+    if (failure?.isDeadLetter === false) {
+      return { soFar: `${name} has an expired card, so attempt ${failure.attempts} has failed on ${failure.worker}.` };
+    }
+    if (state === "closed") return { soFar: `${name} is no longer a dead letter: it was returned or dismissed.` };
+    if (failure === undefined) return { soFar: `${name} has an expired card, and waits for a worker.` };
+    return { soFar: `${name} has failed ${failure.attempts} times, and is now a dead letter.` };
   };
 }
 

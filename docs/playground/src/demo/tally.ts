@@ -15,7 +15,7 @@ export interface Counts {
   /** Orders that the broker has confirmed to the shop. */
   readonly sent: number;
   readonly handled: number;
-  /** Orders that wait in the shop or in the subscription. */
+  /** Orders that wait in the shop or in the subscription, including returned letters. */
   readonly waiting: number;
   /** Dead letters that are neither returned nor dismissed. */
   readonly dead: number;
@@ -23,6 +23,14 @@ export interface Counts {
   readonly repeated: number;
   /** Confirmed orders that are neither handled, nor dead letters, nor waiting in the subscription. */
   readonly lost: number;
+}
+
+/** What the broker has reported about the dead letters. */
+export interface Letters {
+  /** The order of each letter that is neither returned nor dismissed. Undefined for a letter that is not an order. */
+  readonly open: readonly (number | undefined)[];
+  /** The number of returned letters that no worker has finished yet. */
+  readonly returned: number;
 }
 
 /** An order that is neither handled nor a dead letter. */
@@ -36,7 +44,7 @@ const OPEN_ORDERS_MAX = 5000;
 
 /** Counts what becomes of the orders. It remembers only the open and the failed ones. */
 export class Tally {
-  openLetters = 0;
+  letters: Letters = { open: [], returned: 0 };
   readonly #open = new Map<number, OpenOrder>();
   /** The orders that became dead letters, and can still return. */
   readonly #failed = new Set<number>();
@@ -46,7 +54,14 @@ export class Tally {
   get counts(): Counts {
     const open = { sending: 0, waiting: 0, lost: 0 };
     for (const { state } of this.#open.values()) open[state]++;
-    return { ...this.#totals, dead: this.openLetters, waiting: open.sending + open.waiting, lost: open.lost };
+    const waiting = open.sending + open.waiting + this.letters.returned;
+    return { ...this.#totals, dead: this.letters.open.length, waiting, lost: open.lost };
+  }
+
+  /** Returns what has become of an order of the shop. The letter of a `closed` order was returned or dismissed. */
+  stateOf(id: number): OpenOrder["state"] | "dead" | "closed" | "handled" {
+    if (this.#failed.has(id)) return this.letters.open.includes(id) ? "dead" : "closed";
+    return this.#open.get(id)?.state ?? "handled";
   }
 
   /** The number of orders that no broker has confirmed yet. */
@@ -78,8 +93,9 @@ export class Tally {
     else if (id >= 1 && id <= this.#lastId) this.#totals.repeated++;
   }
 
-  deadLettered(id: number): void {
-    if (this.#open.delete(id)) this.#failed.add(id);
+  deadLettered(id: number | undefined): void {
+    this.letters = { ...this.letters, open: [...this.letters.open, id] };
+    if (id !== undefined && this.#open.delete(id)) this.#failed.add(id);
   }
 
   /** Compares the confirmed orders with a report, which `read` must request after this call. */

@@ -16,6 +16,8 @@ const GUIDES = {
 
 export type Guide = keyof typeof GUIDES;
 
+const NO_BROKER = { soFar: "No broker is left to own the topic, so no order moves." };
+
 /** The text below the diagram: what the latest action has caused, and what keeps the orders waiting. */
 export class Caption {
   readonly #demo: Demo;
@@ -44,7 +46,8 @@ export class Caption {
 
   refresh(): void {
     fill("problem", obstacleOf(this.#demo));
-    const sentence = this.#story?.();
+    // Every story relies on what a broker reports.
+    const sentence = this.#demo.brokers.living === 0 ? NO_BROKER : this.#story?.();
     if (sentence === undefined) return;
     if (typeof sentence === "string") this.#story = undefined;
     fill("story", typeof sentence === "string" ? sentence : sentence.soFar);
