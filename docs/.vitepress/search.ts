@@ -9,11 +9,22 @@ export const search: DefaultTheme.LocalSearchOptions = {
   _render: (source, env, md) => (env.relativePath.startsWith("reference/api/") ? "" : md.render(source, env)),
   miniSearch: {
     searchOptions: {
+      // Filler words would favour long sections. They stay in a query without other words, because "to" can become "topic".
+      tokenize: (query) => {
+        const words = query.split(/[\s\p{P}]+/u).filter((word) => word !== "");
+        const filler = /^(an?|the|how|what|why|when|where|to|do|does|i|my|can|is|are|of|in|on|for|with|and|use)$/i;
+        const telling = words.filter((word) => !filler.test(word));
+        return telling.length > 0 ? telling : words;
+      },
       // In a pasted error message, the code is a long word among many common ones.
       boostTerm: (word) => (word.length >= 12 ? 5 : 1),
-      // A common word is explained by a concept page or a guide, and only used by the references.
-      boostDocument: (id) => (/\/concepts\/(messaging|cluster)/.test(id) ? 3 : id.includes("/guides/") ? 1.3 : 1),
-      // Only the last word can be incomplete. As prefixes, "a" and "to" would match most of the manual.
+      boostDocument: (id, word) => {
+        // The index knows no word stems, so it would not connect "deploy" with the guide "Deploying".
+        if (id.includes(`/guides/${word.replace(/ing$/, "")}ing#`)) return 4;
+        // A common word is explained by a concept page or a guide, and only used by the references.
+        return /\/concepts\/(messaging|cluster)/.test(id) ? 3 : id.includes("/guides/") ? 1.3 : 1;
+      },
+      // Only the last word can be incomplete.
       prefix: (_word, index, words) => index === words.length - 1,
     },
   },

@@ -193,7 +193,7 @@ it("search lists the explanation of an error or a problem first", async () => {
 it("search lists a guide first for the words that people know from other systems", async () => {
   const answers = {
     DLQ: "/guides/services#dead-letters-dlq",
-    CA: "/guides/connecting#certificates-and-the-certificate-authority-ca",
+    CA: "/guides/connecting#tls-and-the-certificate-authority-ca",
     cron: "/guides/job-queues#what-pulsar-lacks",
     BullMQ: "/guides/job-queues#job-queues",
     monorepo: "/guides/local-development#in-a-monorepo",
@@ -211,6 +211,25 @@ it("search lists a guide first for the words that people know from other systems
     await page.getByRole("searchbox").fill(words);
     await expect.poll(first, { timeout: 120_000, message: words }).toBe(address);
   }
+});
+
+it.each([
+  ["how to deploy", "/guides/deploying"],
+  ["How do I deploy?", "/guides/deploying"],
+  ["how to test", "/guides/testing"],
+  ["retry", "/guides/job-queues"],
+  ["TLS", "/guides/connecting"],
+  ["how to use TLS", "/guides/connecting"],
+])("search for %j lists %s among the first three results", async (words, guide) => {
+  const page = await search("");
+  await page.getByRole("searchbox").pressSequentially(words);
+  // The marks show that the results belong to the last word.
+  await page
+    .locator(`${RESULTS} mark`, { hasText: /\w+(?=\W*$)/.exec(words)[0] })
+    .first()
+    .waitFor();
+  const pages = () => page.locator(RESULTS).evaluateAll((all) => all.slice(0, 3).map((link) => link.pathname));
+  await expect.poll(pages, { timeout: 120_000 }).toContain(guide);
 });
 
 it.each(["/reference/errors", "/guides/troubleshooting"])("the remedies of %s fit on a phone", async (path) => {
