@@ -13,6 +13,8 @@ const config: UserConfigFnObject = defineConfig(({ command }) => ({
     target: "es2022",
     // The server allows only its own scripts and styles, not those in the page or in `data:` URLs.
     assetsInlineLimit: 0,
+    // The list of all scripts, for `loadConsole`.
+    manifest: "manifest.json",
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
     rollupOptions: {

@@ -9,14 +9,22 @@ import { FeaturesContext } from "../views/page.ts";
 import { settingOf } from "../views/settings.ts";
 import { parseSearch, stringifySearch } from "../views/view-state.tsx";
 import { FEATURES } from "./features.ts";
-import { NoPage, Shell } from "./shell.tsx";
+import { NoPage, PageFrame, Shell } from "./shell.tsx";
 import { applyTheme } from "./theme.ts";
 
 applyTheme(settingOf("theme"));
 
 const root = createRootRoute({ component: Shell, notFoundComponent: NoPage });
 const routes = FEATURES.pages.map(({ path, Content }) =>
-  createRoute({ getParentRoute: () => root, path, component: Content }),
+  createRoute({
+    getParentRoute: () => root,
+    path,
+    component: () => (
+      <PageFrame>
+        <Content />
+      </PageFrame>
+    ),
+  }),
 );
 const router = createRouter({
   routeTree: root.addChildren(routes),

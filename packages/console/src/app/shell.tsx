@@ -47,14 +47,19 @@ export function Shell(): ReactNode {
         </aside>
         <main id="main" tabIndex={-1}>
           <Connection />
-          <ErrorBoundary key={pathname}>
-            <Suspense fallback={<Loading />}>
-              <Outlet />
-            </Suspense>
-          </ErrorBoundary>
+          <Outlet />
         </main>
       </Reports>
     </div>
+  );
+}
+
+/** Surrounds the content of one route. A boundary around the outlet would catch the error of the page before. */
+export function PageFrame({ children }: { children: ReactNode }): ReactNode {
+  return (
+    <ErrorBoundary key={useLocation().pathname}>
+      <Suspense fallback={<Loading />}>{children}</Suspense>
+    </ErrorBoundary>
   );
 }
 

@@ -1,14 +1,20 @@
 import { counted } from "@pulsewire/runtime/units";
 import { type ReactNode, useId, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
-import { type ActiveFault, type ControlState, controlRequest, useControl } from "../cluster/access/control.ts";
+import {
+  type ActiveFault,
+  answeringBrokers,
+  type ControlState,
+  controlRequest,
+  useControl,
+} from "../cluster/access/control.ts";
+import { useAnswer } from "../cluster/access/use-answer.ts";
 import { HealthNotice } from "../topics/health-notice.tsx";
 import { ActionButton } from "../ui/action-button.tsx";
 import { CopyButton } from "../ui/copy-button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useTitle } from "../ui/use-title.ts";
-import { asTest, type FaultRequest } from "./as-test.ts";
 
 /** Breaks parts of the cluster, to see how applications react. */
 export function FaultsPage(): ReactNode {
@@ -31,18 +37,29 @@ export function FaultsPage(): ReactNode {
 
 const ADDITIONS: Readonly<Record<string, string>> = { addBroker: "/brokers", addBookie: "/bookies" };
 
+/** A fault as the control API accepts it. */
+interface FaultRequest {
+  readonly type: string;
+  readonly [field: string]: unknown;
+}
+
 /** Starts a fault, or adds a node. */
 type Start = (fault: FaultRequest) => Promise<void>;
 
 function Faults({ control, refetch }: { control: ControlState; refetch: () => unknown }): ReactNode {
   const cluster = useCluster();
-  const [started, setStarted] = useState<readonly FaultRequest[]>([]);
-  const start: Start = async (fault) => {
-    const path = ADDITIONS[fault.type];
-    await controlRequest(cluster, "POST", path ?? "/faults", path === undefined ? fault : {});
-    setStarted((before) => [...before, fault]);
-    refetch();
+  const read = (): Promise<{ source: string | null }> => controlRequest(cluster, "GET", "/faults/test");
+  const test = useAnswer(["fault-test"], read, { everyMs: 1000 });
+  const change = async (method: string, path: string, body?: object): Promise<void> => {
+    await controlRequest(cluster, method, path, body);
+    await Promise.all([test.refetch(), refetch()]);
   };
+  const start: Start = (fault) => {
+    const path = ADDITIONS[fault.type];
+    return change("POST", path ?? "/faults", path === undefined ? fault : {});
+  };
+  const source = test.data?.source;
+  const answering = answeringBrokers(cluster, control);
   const { brokers, bookies, faults } = control;
   return (
     <>
@@ -50,11 +67,21 @@ function Faults({ control, refetch }: { control: ControlState; refetch: () => un
         <h1>Faults</h1>
         <span className="soft">Break something, and watch how your application reacts.</span>
         <span className="space" />
-        {started.length > 0 && (
-          <CopyButton text={() => asTest(started, brokers.length, bookies.length)}>Copy as test</CopyButton>
-        )}
+        {typeof source === "string" && <CopyButton text={() => source}>Copy as test</CopyButton>}
       </header>
-      <Active faults={faults} refetch={refetch} />
+      {!answering.includes(cluster.url) && (
+        <p className="banner" role="status">
+          The broker that served this page does not answer. Do not reload the page until it is back
+          {answering[0] === undefined ? (
+            "."
+          ) : (
+            <>
+              , or <a href={`${answering[0]}/console/faults`}>continue on another broker</a>.
+            </>
+          )}
+        </p>
+      )}
+      <Active faults={faults} end={(path) => change("DELETE", path)} />
       <Nodes
         title="Brokers"
         names={brokers}
@@ -95,12 +122,7 @@ const NAMES: Readonly<Record<string, string>> = {
   partition: "A connection is cut",
 };
 
-function Active({ faults, refetch }: { faults: readonly ActiveFault[]; refetch: () => unknown }): ReactNode {
-  const cluster = useCluster();
-  const end = async (path: string): Promise<void> => {
-    await controlRequest(cluster, "DELETE", path);
-    refetch();
-  };
+function Active({ faults, end }: { faults: readonly ActiveFault[]; end: (path: string) => Promise<void> }): ReactNode {
   if (faults.length === 0) return null;
   return (
     <section className="card active-faults" aria-label="Active faults">
@@ -162,9 +184,6 @@ function Nodes({ title, names, stopped, start, actions, field }: NodesProps): Re
     <section className="card" aria-label={title}>
       <header>
         <h2>{title}</h2>
-        {field === "broker" && names.length - stopped.length <= 1 && (
-          <span className="soft">A broker serves this page. Do not reload it while none is running.</span>
-        )}
         <span className="space" />
         <ActionButton action={() => start({ type: field === "broker" ? "addBroker" : "addBookie" })}>
           Add {field}

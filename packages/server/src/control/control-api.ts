@@ -18,6 +18,7 @@ import { pitfallsResponse } from "../pitfalls/pitfalls-response.ts";
 import { idText } from "../stored-messages/stored-message.ts";
 import { topicMessages } from "../stored-messages/topic-messages.ts";
 import type { ClusterTime } from "./cluster-time.ts";
+import { faultTest } from "./fault-test.ts";
 import { addLabRoutes } from "./lab-routes.ts";
 import { NamedFaults } from "./named-faults.ts";
 import { checkedQuery } from "./query-parameters.ts";
@@ -104,6 +105,7 @@ function overview({ cluster, controlUrl, time, snapshots, faults }: Controlled):
     brokers: brokers.map(({ urls }) => urls.brokerId),
     bookies: bookies.map(({ id }) => id),
     stoppedBrokers: brokers.filter((broker) => !running.has(broker.urls)).map(({ urls }) => urls.brokerId),
+    pausedBrokers: brokers.filter((_, index) => cluster.faults.isPaused(index)).map(({ urls }) => urls.brokerId),
     stoppedBookies: bookies.filter(({ bookie }) => bookie.killed).map(({ id }) => id),
     now: time.clock.now(),
     paused: time.clock.isPaused,
@@ -194,20 +196,27 @@ function addSnapshotRoutes(app: App, { cluster, snapshots, faults, time }: Contr
   });
 }
 
-function addNodeRoutes(app: App, { cluster }: Controlled): void {
+function addNodeRoutes(app: App, { cluster, faults }: Controlled): void {
   app.post("/bookies", async (c) => {
-    const { id } = await cluster.addBookie((await jsonBody(c)) ?? {});
+    const fields = (await jsonBody(c)) ?? {};
+    const { id } = await cluster.addBookie(fields);
+    faults.note({ type: "addBookie", fields });
     return c.json({ id }, 201);
   });
   app.post("/brokers", async (c) => {
     checkNames("The request", (await jsonBody(c)) ?? {}, []);
     const { brokerId, serviceUrl, webServiceUrl } = (await cluster.addBroker()).urls;
+    faults.note({ type: "addBroker", fields: {} });
     return c.json({ id: brokerId, serviceUrl, adminUrl: webServiceUrl }, 201);
   });
 }
 
-function addFaultRoutes(app: App, { faults }: Controlled): void {
+function addFaultRoutes(app: App, { cluster, faults }: Controlled): void {
   app.get("/faults", (c) => c.json(faults.list()));
+  app.get("/faults/test", (c) => {
+    const size = { brokers: cluster.brokers.length, bookies: cluster.bookies.length };
+    return c.json({ source: faults.steps.length === 0 ? null : faultTest(faults.steps, size) });
+  });
   app.post("/faults", async (c) => c.json(await faults.start(await recordBody(c, "A fault")), 201));
   app.delete("/faults", async (c) => {
     await faults.endAll();

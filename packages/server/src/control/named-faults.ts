@@ -1,10 +1,9 @@
 import { AdminError } from "../admin/admin-error.ts";
 import { checkNames } from "../check-names.ts";
 import type { ClusterFaults, CommandFault, CommandName, Nodes } from "../cluster/faults/contracts.ts";
+import { type FaultName, type FaultStep, type Fields, STEPS_MAX } from "./fault-test.ts";
 
 type Fault = Disposable | AsyncDisposable;
-// biome-ignore lint/suspicious/noExplicitAny: The methods that receive the values check them.
-type Fields = Record<string, any>;
 
 interface FaultType {
   /** The fields of the request. All other fields are rejected. */
@@ -21,7 +20,7 @@ const command = ({ command: name }: Fields): CommandName => name as CommandName;
 const FILTER = ["topic", "count"];
 
 /** All types of faults, with the methods of `cluster.faults` that they call. */
-const TYPES: Readonly<Record<string, FaultType>> = {
+const TYPES: Readonly<Record<FaultName, FaultType>> = {
   failNextSend: { fields: [...FILTER, "error", "message"], start: (faults, f) => faults.failNextSend(f) },
   holdReceipt: { fields: FILTER, start: (faults, f) => faults.holdReceipt(f) },
   drop: {
@@ -74,13 +73,16 @@ export interface FaultInfo {
   readonly hits?: number;
 }
 
-type StartedFaults = Map<number, { type: string; fault: Fault }>;
+interface FaultRecord {
+  readonly active: Map<number, { type: string; fault: Fault }>;
+  readonly steps: FaultStep[];
+}
 
-/** The faults that were started over HTTP, by their ids. */
+/** The faults that were started over HTTP, by their ids, and the order in which they have started and ended. */
 export class NamedFaults {
   readonly #faults: () => ClusterFaults;
   /** A restore replaces the key, which ends the faults and frees them. */
-  readonly #byCluster = new WeakMap<ClusterFaults, StartedFaults>();
+  readonly #byCluster = new WeakMap<ClusterFaults, FaultRecord>();
   #lastId = 0;
 
   /** @param faults Returns the current faults of the cluster, which change when it is restored. */
@@ -89,36 +91,51 @@ export class NamedFaults {
   }
 
   list(): FaultInfo[] {
-    return [...this.#started.keys()].map((id) => this.#infoOf(id));
+    return [...this.#record.active.keys()].map((id) => this.#infoOf(id));
+  }
+
+  /** What was done to the cluster since its start or its last restore. */
+  get steps(): readonly FaultStep[] {
+    return this.#record.steps;
+  }
+
+  /** Records a step that has succeeded. */
+  note(step: FaultStep, { steps }: FaultRecord = this.#record): void {
+    if (steps.length < STEPS_MAX) steps.push(step);
   }
 
   /** Starts a fault. Rejects with a `TypeError` for an unknown type or an invalid field. */
   async start({ type, ...fields }: Record<string, unknown>): Promise<FaultInfo> {
-    const known = Object.hasOwn(TYPES, String(type)) ? TYPES[String(type)] : undefined;
-    if (known === undefined) {
+    if (!Object.hasOwn(TYPES, String(type))) {
       throw new TypeError(
         `fault ${JSON.stringify(type)} does not exist; the types are ${Object.keys(TYPES).join(", ")}`,
       );
     }
-    checkNames(`the fault ${type}`, fields, known.fields);
-    const started = this.#started;
-    const fault = await known.start(this.#faults(), fields);
-    if (fault === undefined) return { type: String(type) };
+    const name = String(type) as FaultName;
+    checkNames(`the fault ${name}`, fields, TYPES[name].fields);
+    const record = this.#record;
+    const fault = await TYPES[name].start(this.#faults(), fields);
+    if (fault === undefined) {
+      this.note({ type: name, fields }, record);
+      return { type: name };
+    }
     const id = ++this.#lastId;
-    started.set(id, { type: String(type), fault });
+    record.active.set(id, { type: name, fault });
+    this.note({ type: name, fields, id }, record);
     return this.#infoOf(id);
   }
 
   /** Ends a fault. Rejects with status 404 if it does not exist. */
   async end(id: number): Promise<void> {
     const { fault } = this.#existing(id);
-    this.#started.delete(id);
+    this.#record.active.delete(id);
+    this.note({ type: "end", id });
     if (Symbol.asyncDispose in fault) await fault[Symbol.asyncDispose]();
     else fault[Symbol.dispose]();
   }
 
   async endAll(): Promise<void> {
-    await Promise.all([...this.#started.keys()].map((id) => this.end(id)));
+    await Promise.all([...this.#record.active.keys()].map((id) => this.end(id)));
   }
 
   /** Returns how many commands a fault has affected. Throws an `AdminError` if it does not exist or counts none. */
@@ -128,10 +145,10 @@ export class NamedFaults {
     return hits;
   }
 
-  get #started(): StartedFaults {
-    const started: StartedFaults = this.#byCluster.get(this.#faults()) ?? new Map();
-    this.#byCluster.set(this.#faults(), started);
-    return started;
+  get #record(): FaultRecord {
+    const record: FaultRecord = this.#byCluster.get(this.#faults()) ?? { active: new Map(), steps: [] };
+    this.#byCluster.set(this.#faults(), record);
+    return record;
   }
 
   #infoOf(id: number): FaultInfo {
@@ -141,7 +158,7 @@ export class NamedFaults {
   }
 
   #existing(id: number): { type: string; fault: Fault } {
-    const found = this.#started.get(id);
+    const found = this.#record.active.get(id);
     if (found === undefined) throw new AdminError(404, `Fault ${id} does not exist`);
     return found;
   }

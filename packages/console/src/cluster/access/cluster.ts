@@ -6,10 +6,10 @@ import { webSocketUrl } from "./cluster-url.ts";
 export class Cluster {
   /** The address of the web service, such as `http://localhost:8080` or `https://example.com/pulsar`. */
   readonly url: string;
-  readonly admin: PulsarAdmin;
   /** The headers that requests need, apart from those of the admin client. */
   readonly headers: Readonly<Record<string, string>>;
   readonly #authentication: { authentication?: Authentication };
+  #broker: { readonly url: string; readonly admin: PulsarAdmin };
   #client: Promise<PulsarClient> | undefined;
 
   /** @param token The token to authenticate with. Undefined if the cluster needs none. */
@@ -18,12 +18,30 @@ export class Cluster {
     this.headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
     this.#authentication =
       token === undefined ? {} : { authentication: { methodName: "token", authData: () => token } };
-    this.admin = new PulsarAdmin({ serviceUrl: url, timeoutMs: 10_000, ...this.#authentication });
+    this.#broker = { url, admin: this.#adminAt(url) };
+  }
+
+  get admin(): PulsarAdmin {
+    return this.#broker.admin;
+  }
+
+  /** Sends further requests to the first of these web services, unless the present one is among them. */
+  chooseBroker(urls: readonly string[]): void {
+    const [url] = urls;
+    if (url === undefined || urls.includes(this.#broker.url)) return;
+    this.#broker = { url, admin: this.#adminAt(url) };
+    // The client's broker does not answer, so closing can only fail.
+    this.close().catch(() => undefined);
+    this.#client = undefined;
+  }
+
+  #adminAt(serviceUrl: string): PulsarAdmin {
+    return new PulsarAdmin({ serviceUrl, timeoutMs: 10_000, ...this.#authentication });
   }
 
   /** Sends a GET request whose headers or stream the admin client does not give. */
   get(path: string, signal: AbortSignal | null = null): Promise<Response> {
-    return fetch(`${this.url}${path}`, { headers: this.headers, signal });
+    return fetch(`${this.#broker.url}${path}`, { headers: this.headers, signal });
   }
 
   /** Returns the client for messages. Loads it on first use, because the first view does not need it. */
@@ -37,7 +55,7 @@ export class Cluster {
     // The client's warnings are about the code that calls it, which a user of the console cannot change.
     const ignore = (): void => undefined;
     const logger = { debug: ignore, info: ignore, warn: ignore, error: (text: string): void => console.error(text) };
-    return new PulsarClient({ serviceUrl: webSocketUrl(this.url), logger, ...this.#authentication });
+    return new PulsarClient({ serviceUrl: webSocketUrl(this.#broker.url), logger, ...this.#authentication });
   }
 
   async close(): Promise<void> {

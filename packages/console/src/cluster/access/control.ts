@@ -1,4 +1,5 @@
 import type { Cluster } from "./cluster.ts";
+import { loadConsole } from "./load-console.ts";
 import { type Answer, useAnswer } from "./use-answer.ts";
 
 /** A fault that lasts until it is ended. */
@@ -18,6 +19,7 @@ export interface ControlState {
   /** Nodes that were killed and not restarted. */
   readonly stoppedBrokers: readonly string[];
   readonly stoppedBookies: readonly string[];
+  readonly pausedBrokers: readonly string[];
   readonly now: number;
   readonly paused: boolean;
   readonly faults: readonly ActiveFault[];
@@ -29,19 +31,22 @@ const TIMEOUT_MS = 60_000;
 /** Time after which to ask a cluster again that had no control API, in ms. */
 const ABSENT_MS = 60_000;
 
-/** The control port of each cluster, if the browser can reach it. */
-const ports = new WeakMap<Cluster, string>();
+/** Time that the first view has to itself, before the rest of the console loads, in ms. */
+const FIRST_VIEW_MS = 2000;
+
+/** The control port that each cluster has named last. A tunnel or a container can hide it from the browser. */
+const ports = new WeakMap<Cluster, { readonly url: string; readonly isReachable: boolean }>();
 
 /** Sends a request to the control API. Rejects with an error that has a `status` if the cluster rejects it. */
 export async function controlRequest<T>(cluster: Cluster, method: string, path: string, body?: unknown): Promise<T> {
-  const direct = ports.get(cluster);
-  const init: RequestInit = {
+  // A change cannot be repeated on another port, and a restarted server has a new one.
+  if (method !== "GET") await readControl(cluster);
+  const response = await fetchEither(cluster, path, {
     method,
     headers: cluster.headers,
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     signal: AbortSignal.timeout(TIMEOUT_MS),
-  };
-  const response = await fetchEither(direct, `${cluster.url}/control`, path, init);
+  });
   const isJson = response.headers.get("content-type")?.includes("json") === true;
   const answer: unknown = isJson ? await response.json() : undefined;
   if (response.ok) return answer as T;
@@ -50,37 +55,29 @@ export async function controlRequest<T>(cluster: Cluster, method: string, path: 
 }
 
 /** Uses the control port, which survives the death of a broker, or else the admin port. */
-async function fetchEither(
-  direct: string | undefined,
-  admin: string,
-  path: string,
-  init: RequestInit,
-): Promise<Response> {
-  if (direct !== undefined) {
+async function fetchEither(cluster: Cluster, path: string, init: RequestInit): Promise<Response> {
+  const port = ports.get(cluster);
+  const urls = [...(port?.isReachable ? [port.url] : []), `${cluster.url}/control`];
+  let cause: unknown;
+  // Repeat only what changes nothing, because the first request may have arrived.
+  for (const url of init.method === "GET" ? urls : urls.slice(0, 1)) {
     try {
-      return await fetch(`${direct}${path}`, init);
+      return await fetch(`${url}${path}`, init);
     } catch (error) {
-      // Repeat only what changes nothing, because the first request may have arrived.
-      if (init.method !== "GET") throw gone(error);
+      cause = error;
     }
   }
-  try {
-    return await fetch(`${admin}${path}`, init);
-  } catch (error) {
-    throw gone(error);
-  }
-}
-
-function gone(cause: unknown): Error {
-  return Object.assign(new Error("The cluster does not respond", { cause }), { code: "ConnectFailed" });
+  throw Object.assign(new Error("The cluster does not respond", { cause }), { code: "ConnectFailed" });
 }
 
 /** Resolves with the state of the cluster's faults and time, or with `null` if the cluster does not have these. */
-async function readControl(cluster: Cluster, before: ControlState | null | undefined): Promise<ControlState | null> {
+async function readControl(cluster: Cluster): Promise<ControlState | null> {
   try {
     const state = await controlRequest<ControlState | undefined>(cluster, "GET", "/");
     if (state?.controlUrl === undefined) return null;
-    if (before === undefined || before === null) await findPort(cluster, state.controlUrl);
+    if (ports.get(cluster)?.url !== state.controlUrl) await findPort(cluster, state.controlUrl);
+    // A browser that reaches the control port reaches the other brokers too.
+    if (ports.get(cluster)?.isReachable) cluster.chooseBroker(answeringBrokers(cluster, state));
     return state;
   } catch (error) {
     const { status } = error as { status?: number };
@@ -89,14 +86,24 @@ async function readControl(cluster: Cluster, before: ControlState | null | undef
   }
 }
 
-/** Uses the control port from now on, unless a tunnel or a container hides it from the browser. */
 async function findPort(cluster: Cluster, url: string): Promise<void> {
-  try {
-    const response = await fetch(`${url}/time`, { headers: cluster.headers, signal: AbortSignal.timeout(2000) });
-    if (response.ok) ports.set(cluster, url);
-  } catch {
-    // Requests to the admin port work as well, except while its broker restarts.
-  }
+  const init = { headers: cluster.headers, signal: AbortSignal.timeout(2000) };
+  const response = await fetch(`${url}/time`, init).catch(() => undefined);
+  ports.set(cluster, { url, isReachable: response?.ok === true });
+  // Another program can kill a broker too, before the page Faults has been opened.
+  setTimeout(loadConsole, FIRST_VIEW_MS);
+}
+
+/** Returns the broker that serves the console. A proxy on another port usually leads to the first one. */
+function ownBroker(cluster: Cluster, { brokers }: ControlState): string | undefined {
+  return brokers.find((id) => id.endsWith(`:${new URL(cluster.url).port}`)) ?? brokers[0];
+}
+
+/** Returns the web services of the brokers that are neither dead nor paused. */
+export function answeringBrokers(cluster: Cluster, state: ControlState): string[] {
+  return state.brokers
+    .filter((id) => !state.stoppedBrokers.includes(id) && !state.pausedBrokers.includes(id))
+    .map((id) => (id === ownBroker(cluster, state) ? cluster.url : `http://${id}`));
 }
 
 /** The entries that a consumer has received and not acknowledged. */
@@ -111,7 +118,7 @@ export function readHeld(cluster: Cluster, topic: string, subscription: string):
 
 /** Returns the faults and the time of the cluster. `null` if the cluster does not have these. */
 export function useControl(everyMs = 1000): Answer<ControlState | null> {
-  return useAnswer<ControlState | null>(["control"], (cluster, _, before) => readControl(cluster, before), {
+  return useAnswer<ControlState | null>(["control"], readControl, {
     everyMs: (state) => (state === null ? ABSENT_MS : everyMs),
   });
 }

@@ -103,6 +103,13 @@ export class ClusterFaultControl implements ClusterFaults {
     return this.commands.hold("SEND_RECEIPT", topic === undefined ? { count } : { count, topic });
   }
 
+  /** Returns whether the broker at an index is paused. Also answers while the cluster is restored. */
+  isPaused(broker: number): boolean {
+    const node = this.#cluster?.brokers[broker]?.nodeId;
+    const gate = node === undefined ? undefined : this.#gates.get(node);
+    return gate !== undefined && !gate.open && !gate.dead;
+  }
+
   /**
    * Returns the runtime for a node's current process, or for its next process if the current one was killed. Only the
    * cluster calls this method.
