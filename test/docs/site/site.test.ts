@@ -193,7 +193,7 @@ it("search lists the explanation of an error or a problem first", async () => {
 it("search lists a guide first for the words that people know from other systems", async () => {
   const answers = {
     DLQ: "/guides/services#dead-letters-dlq",
-    CA: "/guides/connecting#tls-and-the-certificate-authority-ca",
+    CA: "/guides/connecting#tls-and-ca-certificates",
     cron: "/guides/job-queues#what-pulsar-lacks",
     BullMQ: "/guides/job-queues#job-queues",
     monorepo: "/guides/local-development#in-a-monorepo",

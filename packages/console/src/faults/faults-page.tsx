@@ -1,5 +1,5 @@
 import { counted } from "@pulsewire/runtime/units";
-import { type ReactNode, useId, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import {
   type ActiveFault,
@@ -8,10 +8,13 @@ import {
   controlRequest,
   useControl,
 } from "../cluster/access/control.ts";
+import { useAction } from "../cluster/access/use-action.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { HealthNotice } from "../topics/health-notice.tsx";
 import { ActionButton } from "../ui/action-button.tsx";
 import { CopyButton } from "../ui/copy-button.tsx";
+import { SelectField } from "../ui/fields.tsx";
+import { Form } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useTitle } from "../ui/use-title.ts";
@@ -223,37 +226,18 @@ function LinkCard({ control, start }: { control: ControlState; start: Start }): 
   const nodes = [...control.brokers.map((_, index) => `broker-${index}`), ...control.bookies, "metadata"];
   const [a, setA] = useState(nodes[0] ?? "");
   const [b, setB] = useState(control.bookies[0] ?? "");
-  const id = useId();
+  const task = a === b ? undefined : { run: () => start({ type: "partition", a, b }) };
   return (
     <section className="card" aria-label="Connections">
       <header>
         <h2>Connections</h2>
-        <span className="space" />
-        <label htmlFor={`${id}a`}>Between</label>
-        <NodeChoice id={`${id}a`} nodes={nodes} value={a} onChange={setA} />
-        <label htmlFor={`${id}b`}>and</label>
-        <NodeChoice id={`${id}b`} nodes={nodes} value={b} onChange={setB} />
-        <ActionButton isDisabled={a === b} action={() => start({ type: "partition", a, b })}>
-          Cut
-        </ActionButton>
       </header>
+      <Form action={useAction()} task={task} verb="Cut">
+        <div className="columns">
+          <SelectField label="Between" choices={nodes} value={a} onChange={setA} />
+          <SelectField label="and" choices={nodes} value={b} onChange={setB} />
+        </div>
+      </Form>
     </section>
-  );
-}
-
-interface NodeChoiceProps {
-  id: string;
-  nodes: readonly string[];
-  value: string;
-  onChange: (node: string) => void;
-}
-
-function NodeChoice({ id, nodes, value, onChange }: NodeChoiceProps): ReactNode {
-  return (
-    <select id={id} value={value} onChange={({ target }) => onChange(target.value)}>
-      {nodes.map((node) => (
-        <option key={node}>{node}</option>
-      ))}
-    </select>
   );
 }

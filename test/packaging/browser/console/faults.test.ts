@@ -33,7 +33,7 @@ async function open(cluster: Cluster, path = "faults") {
       const changed = page.waitForResponse((response) => /POST|DELETE/.test(response.request().method()));
       await button(name).first().click();
       expect((await changed).ok()).toBe(true);
-      await page.waitForRequest(/\/faults\/test$/).then(async (request) => (await request.response())?.finished());
+      if (page.url().endsWith("/faults")) await (await (await page.waitForRequest(/\/test$/)).response()).finished();
     },
     visit: (name: string) => page.getByRole("navigation", { name: "Pages" }).getByRole("link", { name }).click(),
     async copy(): Promise<string> {
@@ -47,19 +47,20 @@ async function open(cluster: Cluster, path = "faults") {
 const idsOf = ({ brokers }: Cluster): string[] => brokers.map(({ urls }) => urls.brokerId);
 
 it.each(["Kill", "Pause"])("shows the takeover after %s of the broker that serves the page", async (fault) => {
-  await using cluster = await startWithControl({ brokers: 2, consoleControl: true });
-  const [first, second] = idsOf(cluster);
-  await using client = new PulsarClient({ serviceUrl: cluster.brokers[1].urls.serviceUrl });
+  await using cluster = await startWithControl({ consoleControl: true });
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
   await client.send("orders", "before the fault");
+  await client.close();
+  await cluster.addBroker();
+  const [first, second] = idsOf(cluster);
   const { view, page, button, change, visit } = await open(cluster, "topic/messages?topic=public/default/orders");
   await view.shows("before the fault");
   await visit("Faults");
   await change(`${fault} ${first}`);
   await view.shows(OWN_BROKER_DOWN);
   await view.isAccessible("the faults without their broker");
-  await visit("Brokers");
-  for (const _ of [1, 2]) await button("+30 s").click();
-  await expect.poll(() => page.locator(".brokers b").allTextContents(), { timeout: 60_000 }).toEqual([second]);
+  await change("+30 s");
+  await change("+30 s");
   await visit("Capacity");
   await page.getByRole("heading", { name: "Capacity", level: 1 }).waitFor();
 
@@ -68,10 +69,12 @@ it.each(["Kill", "Pause"])("shows the takeover after %s of the broker that serve
     .first()
     .click();
   await page.getByRole("link", { name: "Send", exact: true }).click();
-  await page.getByLabel("Key").pressSequentially("after-the-takeover");
+  await page.getByRole("textbox", { name: "Key", exact: true }).pressSequentially("after-the-takeover");
   await button("Send message").click();
   await page.getByRole("link", { name: "Messages", exact: true }).click();
   await view.shows("after-the-takeover");
+  await visit("Brokers");
+  await page.getByRole("row", { name: "public/default" }).filter({ hasText: second }).first().waitFor();
   expect(await page.getByText("The cluster does not respond").count()).toBe(0);
 
   await visit("Faults");
@@ -79,7 +82,6 @@ it.each(["Kill", "Pause"])("shows the takeover after %s of the broker that serve
   await page.getByText(OWN_BROKER_DOWN).waitFor({ state: "detached" });
   await change(`Kill ${second}`);
   await visit("Brokers");
-  for (const _ of [1, 2]) await button("+30 s").click();
   await expect.poll(() => page.locator(".brokers b").allTextContents(), { timeout: 60_000 }).toEqual([first]);
 });
 
