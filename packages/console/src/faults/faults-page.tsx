@@ -73,14 +73,12 @@ function Faults({ control, refetch }: { control: ControlState; refetch: () => un
         {typeof source === "string" && <CopyButton text={() => source}>Copy as test</CopyButton>}
       </header>
       {!answering.includes(cluster.url) && (
-        <p className="banner" role="status">
-          The broker that served this page does not answer. Do not reload the page until it is back
-          {answering[0] === undefined ? (
-            "."
-          ) : (
-            <>
-              , or <a href={`${answering[0]}/console/faults`}>continue on another broker</a>.
-            </>
+        <p className="banner row" role="status">
+          The broker that served this page does not answer, so a reload would fail.
+          {answering[0] !== undefined && (
+            <a className="button" href={`${answering[0]}/console/faults`}>
+              Open on another broker
+            </a>
           )}
         </p>
       )}

@@ -90,7 +90,7 @@ export function faultTest(steps: readonly FaultStep[], size: Size): string {
   const brokers = size.brokers - added("addBroker");
   const bookies = size.bookies - added("addBookie");
   const remaining = remainingFaults(steps);
-  const repairs = canStore(remaining, size) ? [] : repairsOf(remaining);
+  const repairs = canStore(remaining, { brokers, bookies: size.bookies }) ? [] : repairsOf(remaining);
   const lineOf = (step: FaultStep): string => {
     const start = steps.find(({ id }) => id === step.id);
     const isAsync = start?.type === "fillBookie";
@@ -137,7 +137,10 @@ function remainingFaults(steps: readonly FaultStep[]): Start[] {
   return [...remaining.values()];
 }
 
-/** Returns whether a cluster with these faults certainly stores a message, whichever nodes serve its topic. */
+/**
+ * Returns whether a cluster with these faults certainly stores a message, whichever nodes serve its topic.
+ * @param size Excludes added brokers, because the client's service URL lacks them.
+ */
 function canStore(faults: readonly Start[], size: Size): boolean {
   const brokersOut = new Set<number>();
   const bookiesOut = new Set<number>();
@@ -150,15 +153,18 @@ function canStore(faults: readonly Start[], size: Size): boolean {
   }
   // A new owner needs two bookies of the old ledger to recover it, and a whole ensemble for the next ledger.
   const spareBookies = size.bookies > ENSEMBLE_SIZE ? 1 : 0;
-  return brokersOut.size < size.brokers && bookiesOut.size <= spareBookies && delayMs <= DELAY_MS_MAX;
+  const hasBroker = [...brokersOut].filter((index) => index < size.brokers).length < size.brokers;
+  return hasBroker && bookiesOut.size <= spareBookies && delayMs <= DELAY_MS_MAX;
 }
 
-/** Returns the steps that end the faults. Restarts come last, because a node needs the metadata store to start. */
+/** Returns the steps that end the faults. Those that wait come last, because another fault could block them. */
 function repairsOf(faults: readonly Start[]): FaultStep[] {
   const restarts = (kill: FaultName, type: FaultName): Start[] =>
     faults.filter((fault) => fault.type === kill).map(({ fields }) => ({ type, fields }));
+  const endOf = ({ id }: Start): FaultStep[] => (id === undefined ? [] : [{ type: "end", id }]);
   return [
-    ...faults.flatMap(({ id }): FaultStep[] => (id === undefined ? [] : [{ type: "end", id }])),
+    ...faults.filter(({ type }) => type !== "fillBookie").flatMap(endOf),
+    ...faults.filter(({ type }) => type === "fillBookie").flatMap(endOf),
     ...restarts("killBookie", "restartBookie"),
     ...restarts("killBroker", "restartBroker"),
   ];

@@ -99,7 +99,7 @@ export class NamedFaults {
     return this.#record.steps;
   }
 
-  /** Records a step that has succeeded. */
+  /** Records a step when it is complete. A step that waits for the end of another fault then follows that end. */
   note(step: FaultStep, { steps }: FaultRecord = this.#record): void {
     if (steps.length < STEPS_MAX) steps.push(step);
   }
@@ -114,7 +114,15 @@ export class NamedFaults {
     const name = String(type) as FaultName;
     checkNames(`the fault ${name}`, fields, TYPES[name].fields);
     const record = this.#record;
-    const fault = await TYPES[name].start(this.#faults(), fields);
+    let fault: Fault | undefined;
+    try {
+      fault = await TYPES[name].start(this.#faults(), fields);
+    } catch (error) {
+      // A valid restart has killed its node, even if the node could not start again.
+      const isKilled = name.startsWith("restart") && !(error instanceof TypeError);
+      if (isKilled) this.note({ type: name === "restartBroker" ? "killBroker" : "killBookie", fields }, record);
+      throw error;
+    }
     if (fault === undefined) {
       this.note({ type: name, fields }, record);
       return { type: name };
@@ -128,10 +136,11 @@ export class NamedFaults {
   /** Ends a fault. Rejects with status 404 if it does not exist. */
   async end(id: number): Promise<void> {
     const { fault } = this.#existing(id);
-    this.#record.active.delete(id);
-    this.note({ type: "end", id });
+    const record = this.#record;
+    record.active.delete(id);
     if (Symbol.asyncDispose in fault) await fault[Symbol.asyncDispose]();
     else fault[Symbol.dispose]();
+    this.note({ type: "end", id }, record);
   }
 
   async endAll(): Promise<void> {

@@ -34,6 +34,16 @@ async function controlled(options: ClusterOptions = {}): Promise<{
 }
 
 describe("the control API", () => {
+  it("writes a failed restart into the test as a kill, and leaves out an invalid fault", async () => {
+    const { cluster, request } = await controlled();
+    await using _ = cluster;
+    expect((await request("POST", "/faults", { type: "restartBroker", broker: 7 })).status).toBe(400);
+    expect((await request("GET", "/faults/test")).body).toEqual({ source: null });
+    await request("POST", "/faults", { type: "metadataUnavailable" });
+    expect((await request("POST", "/faults", { type: "restartBookie", bookie: 1 })).status).toBe(503);
+    expect((await request("GET", "/faults/test")).body.source).toContain("faults.bookie(1).kill();");
+  });
+
   it("seeds, reads, exports and resets a cluster", async () => {
     const { cluster, request } = await controlled();
     await using _ = cluster;

@@ -156,8 +156,8 @@ it("copies each fault and its end, across pages and a reload, as a test that pas
     "  fault1[Symbol.dispose]();",
     "  await using fault2 = await faults.bookie(1).fill();",
     '  using fault3 = faults.partition("broker-0", "127.0.0.1:3181");',
-    "  await fault2[Symbol.asyncDispose]();",
     "  fault3[Symbol.dispose]();",
+    "  await fault2[Symbol.asyncDispose]();",
     "  await t.cluster.addBookie();",
     "  await faults.broker(0).kill();",
     "  // Let the sessions of silent nodes expire, and the client reconnect.",
@@ -172,7 +172,8 @@ it("writes a test that passes for each type of fault, and ends a fault only if i
     { brokers: 1, faults: [killBroker], isRepaired: true },
     { faults: [killBroker, { type: "pauseBroker", broker: "broker-1" }], isRepaired: true },
     { faults: [killBookie], isRepaired: true },
-    { faults: [{ type: "pauseBookie" }, { type: "fillBookie", bookie: 1 }], isRepaired: true },
+    { faults: [{ type: "fillBookie" }, { type: "pauseBookie" }], isRepaired: true },
+    { brokers: 1, isBrokerAdded: true, faults: [killBroker], isRepaired: true },
     { faults: [{ type: "metadataUnavailable" }, killBroker], isRepaired: true },
     { faults: [{ type: "partition", a: ["broker-0", "broker-1"], b: "metadata" }], isRepaired: true },
     { faults: [{ type: "failNextSend", message: '"); throw 1; ("' }, { type: "holdReceipt" }], isRepaired: true },
@@ -195,8 +196,9 @@ it("writes a test that passes for each type of fault, and ends a fault only if i
     },
   ];
   const sources: string[] = [];
-  for (const { brokers = 2, bookies = 3, faults, isRepaired } of cases) {
+  for (const { brokers = 2, bookies = 3, isBrokerAdded, faults, isRepaired } of cases) {
     await using cluster = await startWithControl({ brokers, bookies, controlPort: 0 });
+    if (isBrokerAdded) await fetch(`${cluster.controlUrl}/brokers`, { method: "POST" });
     for (const fault of faults) {
       const response = await fetch(`${cluster.controlUrl}/faults`, { method: "POST", body: JSON.stringify(fault) });
       expect(response.status, fault.type).toBe(201);
