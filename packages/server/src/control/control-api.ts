@@ -214,8 +214,10 @@ function addNodeRoutes(app: App, { cluster, faults }: Controlled): void {
 function addFaultRoutes(app: App, { cluster, faults }: Controlled): void {
   app.get("/faults", (c) => c.json(faults.list()));
   app.get("/faults/test", (c) => {
-    const size = { brokers: cluster.brokers.length, bookies: cluster.bookies.length };
-    return c.json({ source: faults.steps.length === 0 ? null : faultTest(faults.steps, size) });
+    const bookieIds = cluster.bookies.map(({ id }) => id);
+    return c.json({
+      source: faults.steps.length === 0 ? null : faultTest(faults.steps, cluster.brokers.length, bookieIds),
+    });
   });
   app.post("/faults", async (c) => c.json(await faults.start(await recordBody(c, "A fault")), 201));
   app.delete("/faults", async (c) => {

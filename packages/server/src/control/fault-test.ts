@@ -1,5 +1,3 @@
-import { placeOfBookie } from "../bookkeeper/wire/bookie-id.ts";
-
 // biome-ignore lint/suspicious/noExplicitAny: The methods that receive the values check them.
 export type Fields = Record<string, any>;
 
@@ -48,7 +46,7 @@ const listed = (...values: unknown[]): string =>
 
 const brokerOf = ({ broker }: Fields): number =>
   typeof broker === "string" ? Number(broker.replace("broker-", "")) : (broker ?? 0);
-const bookieOf = ({ bookie }: Fields): number => (typeof bookie === "string" ? placeOfBookie(bookie) : (bookie ?? 0));
+const bookieOf = ({ bookie }: Fields): number => bookie ?? 0;
 
 const CALLS: Readonly<Record<Start["type"], (fields: Fields) => string>> = {
   addBroker: () => "await t.cluster.addBroker()",
@@ -83,14 +81,19 @@ interface Size {
 /**
  * Returns a test for vitest that repeats the steps, and then expects the cluster to store a message. If the remaining
  * faults can prevent that, the test ends them first.
- * @param size Includes the nodes that the steps have added.
+ * @param brokerCount Includes the added brokers.
+ * @param bookieIds Includes the added bookies.
  */
-export function faultTest(steps: readonly FaultStep[], size: Size): string {
+export function faultTest(recorded: readonly FaultStep[], brokerCount: number, bookieIds: readonly string[]): string {
+  const steps = recorded.map((step): FaultStep => {
+    if (step.type === "end" || typeof step.fields.bookie !== "string") return step;
+    return { ...step, fields: { ...step.fields, bookie: bookieIds.indexOf(step.fields.bookie) } };
+  });
   const added = (type: string): number => steps.filter((step) => step.type === type).length;
-  const brokers = size.brokers - added("addBroker");
-  const bookies = size.bookies - added("addBookie");
+  const brokers = brokerCount - added("addBroker");
+  const bookies = bookieIds.length - added("addBookie");
   const remaining = remainingFaults(steps);
-  const repairs = canStore(remaining, { brokers, bookies: size.bookies }) ? [] : repairsOf(remaining);
+  const repairs = canStore(remaining, { brokers, bookies: bookieIds.length }) ? [] : repairsOf(remaining);
   const lineOf = (step: FaultStep): string => {
     const start = steps.find(({ id }) => id === step.id);
     const isAsync = start?.type === "fillBookie";

@@ -100,8 +100,8 @@ export class NamedFaults {
   }
 
   /** Records a step when it is complete. A step that waits for the end of another fault then follows that end. */
-  note(step: FaultStep, { steps }: FaultRecord = this.#record): void {
-    if (steps.length < STEPS_MAX) steps.push(step);
+  note(step: FaultStep, { steps }: FaultRecord = this.#record, index: number = steps.length): void {
+    if (steps.length < STEPS_MAX) steps.splice(index, 0, step);
   }
 
   /** Starts a fault. Rejects with a `TypeError` for an unknown type or an invalid field. */
@@ -114,17 +114,19 @@ export class NamedFaults {
     const name = String(type) as FaultName;
     checkNames(`the fault ${name}`, fields, TYPES[name].fields);
     const record = this.#record;
+    // An event keeps the place of its start. A restart kills at once, which releases a fill that waits for a paused bookie.
+    const index = record.steps.length;
     let fault: Fault | undefined;
     try {
       fault = await TYPES[name].start(this.#faults(), fields);
     } catch (error) {
       // A valid restart has killed its node, even if the node could not start again.
       const isKilled = name.startsWith("restart") && !(error instanceof TypeError);
-      if (isKilled) this.note({ type: name === "restartBroker" ? "killBroker" : "killBookie", fields }, record);
+      if (isKilled) this.note({ type: name === "restartBroker" ? "killBroker" : "killBookie", fields }, record, index);
       throw error;
     }
     if (fault === undefined) {
-      this.note({ type: name, fields }, record);
+      this.note({ type: name, fields }, record, index);
       return { type: name };
     }
     const id = ++this.#lastId;

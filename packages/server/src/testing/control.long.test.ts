@@ -1,5 +1,6 @@
 import { PulsarClient } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
+import type { RunningCluster } from "../cluster/running-cluster.ts";
 import { type Cluster, type ClusterOptions, startCluster } from "../index.ts";
 import { startTestCluster } from "./start-test-cluster.ts";
 
@@ -34,6 +35,17 @@ async function controlled(options: ClusterOptions = {}): Promise<{
 }
 
 describe("the control API", () => {
+  it("writes a restart into the test before the fill that has waited for it", async () => {
+    const { cluster, request } = await controlled();
+    await using _ = cluster;
+    await request("POST", "/faults", { type: "pauseBookie" });
+    const filling = request("POST", "/faults", { type: "fillBookie" });
+    await expect.poll(() => (cluster as RunningCluster).bookies[0]?.bookie.readOnly).toBe(true);
+    await request("POST", "/faults", { type: "restartBookie" });
+    await filling;
+    expect((await request("GET", "/faults/test")).body.source).toMatch(/pause\(.*restart\(.*fill\(/s);
+  });
+
   it("writes a failed restart into the test as a kill, and leaves out an invalid fault", async () => {
     const { cluster, request } = await controlled();
     await using _ = cluster;
