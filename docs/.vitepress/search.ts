@@ -22,7 +22,7 @@ export const search: DefaultTheme.LocalSearchOptions = {
         // The index knows no word stems, so it would not connect "deploy" with the guide "Deploying".
         if (id.includes(`/guides/${word.replace(/ing$/, "")}ing#`)) return 4;
         // A common word is explained by a concept page or a guide, and only used by the references.
-        return /\/concepts\/(messaging|cluster)/.test(id) ? 3 : id.includes("/guides/") ? 1.3 : 1;
+        return /\/concepts\/(messaging|cluster)/.test(id) ? 3 : id.includes("/guides/") ? 2 : 1;
       },
       // Only the last word can be incomplete.
       prefix: (_word, index, words) => index === words.length - 1,

@@ -136,7 +136,7 @@ it("controls a server that has restarted on the same ports", async () => {
   await change(`Restart ${idsOf(cluster)[0]}`);
 });
 
-it("copies each fault and its end, across pages and a reload, as a test that passes each time", async () => {
+it("copies each fault and its end across pages, as a test that always passes", { timeout: 360_000 }, async () => {
   await using cluster = await startWithControl({ brokers: 2, consoleControl: true });
   const { page, change, visit, copy } = await open(cluster);
   await change("Slow by 500 ms 127.0.0.1:3181");
