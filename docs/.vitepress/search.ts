@@ -19,6 +19,8 @@ export const search: DefaultTheme.LocalSearchOptions = {
       // In a pasted error message, the code is a long word among many common ones.
       boostTerm: (word) => (word.length >= 12 ? 5 : 1),
       boostDocument: (id, word) => {
+        // Other pages mention an error's code too. A short code, such as `Timeout`, is also a common word.
+        if (word.length >= 12 && id.endsWith(`/reference/errors#${word}`)) return 5;
         // The index knows no word stems, so it would not connect "deploy" with the guide "Deploying".
         if (id.includes(`/guides/${word.replace(/ing$/, "")}ing#`)) return 4;
         // A common word is explained by a concept page or a guide, and only used by the references.
