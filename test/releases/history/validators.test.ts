@@ -37,7 +37,7 @@ function attempt<T>(action: () => T): T | undefined {
 function infoOf({ jsonSchema }: typeof today, validator: today.StandardValidator, options = {}): object {
   const { info } = jsonSchema(validator, options);
   // Pulsar does not compare properties.
-  const { "pulsewire.bytes": _, ...properties } = info?.properties ?? {};
+  const { "pulsewire.bytes": _bytes, "pulsewire.events": _events, ...properties } = info?.properties ?? {};
   return { ...info, properties, schema: new TextDecoder().decode(info?.schema) };
 }
 
