@@ -4,6 +4,7 @@ import { fromJsonLines, importLines, type NumberedLine } from "@pulsewire/workbe
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useState } from "react";
 import { type Task, useAction } from "../cluster/access/use-action.ts";
+import { FileInput } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 
 function isBare({ line }: NumberedLine): boolean {
@@ -45,12 +46,11 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
         verb={messages ? `Send ${total}` : "Import"}
         task={messages && { run, canStop: true }}
       >
-        <input
+        <FileInput
           id={id}
-          type="file"
           accept=".jsonl,.ndjson,.json"
           disabled={action.run?.state === "running"}
-          onChange={({ target }) => void read(target.files?.[0])}
+          onChange={([chosen]) => void read(chosen)}
         />
         {mistake !== undefined && <p className="bad">{mistake}</p>}
         {schema !== undefined && schema.version > 0 && messages?.some(isBare) && (

@@ -36,7 +36,7 @@ export function SchemaPanel({ topic }: { topic: TopicRef }): ReactNode {
           ) : (
             <Versions versions={versions} />
           )}
-          <Trial key={versions.length} topic={topic} latest={versions.at(-1)} />
+          <Trial topic={topic} latest={versions.at(-1)} />
         </>
       )}
     </Loaded>
@@ -91,10 +91,9 @@ const EXAMPLE = { type: "record", name: "Order", fields: [{ name: "id", type: "s
 
 /** Tries whether the cluster accepts a schema as the next version, and registers it. */
 function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | undefined }): ReactNode {
-  const [type, setType] = useState(latest?.type ?? "JSON");
-  const [text, setText] = useState(() =>
-    latest === undefined ? JSON.stringify(EXAMPLE, null, 2) : pretty(latest.data),
-  );
+  // The fields follow the latest version until the user changes them.
+  const [type = latest?.type ?? "JSON", setType] = useState<string>();
+  const [text = pretty(latest?.data ?? JSON.stringify(EXAMPLE)), setText] = useState<string>();
   const hasDefinition = type === "JSON" || type === "AVRO" || !TYPES.includes(type);
   const mistake = hasDefinition ? mistakeInJson(text) : undefined;
   const file = JSON.stringify(

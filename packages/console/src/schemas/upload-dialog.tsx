@@ -5,7 +5,7 @@ import { type ReactNode, useId, useState } from "react";
 import { type Change, type Question, usePreview } from "../cluster/access/use-preview.ts";
 import { planUpload, type SchemaChoice, type UploadPlan, uploadCommand } from "../cluster/changes/schema-upload.ts";
 import { Confirm } from "../ui/confirm.tsx";
-import { SelectField, TextField } from "../ui/fields.tsx";
+import { FileInput, SelectField, TextField } from "../ui/fields.tsx";
 
 /** The parser of .proto files is an optional package, and searches folders for their imports. */
 const NO_PROTO = "The console cannot compile a .proto file. Run this command in the folder of the file.";
@@ -58,12 +58,7 @@ export function UploadDialog({ topic, onClose }: { topic: TopicRef; onClose: () 
     >
       <div className="field">
         <label htmlFor={id}>Files: the schema, and the .avsc files of the types that it uses</label>
-        <input
-          id={id}
-          type="file"
-          multiple
-          onChange={({ target }) => setChosen({ files: [...(target.files ?? [])], number: number + 1 })}
-        />
+        <FileInput id={id} multiple onChange={(chosen) => setChosen({ files: chosen, number: number + 1 })} />
       </div>
       {files.length > 1 && <SelectField label="Main file" value={main} onChange={setMain} choices={names} />}
       <SelectField label="Type" value={type} onChange={setType} choices={TYPES} />

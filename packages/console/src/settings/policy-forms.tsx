@@ -80,10 +80,10 @@ const ttl: PolicyForm<number> = {
       ? `Subscriptions drop unacknowledged messages after ${amount(seconds, SECONDS)}, delayed ones too.`
       : "Unacknowledged messages never expire.",
   limits: (seconds) => seconds > 0,
-  consequence: (_, { entries }) =>
+  consequence: (_, { entries, isUpperLimit }) =>
     entries === 0
       ? "No backlog is that old now."
-      : `The broker's next check expires ${entryCount(entries)} that ${entries === 1 ? "is" : "are"} already older. ${COUNTING}`,
+      : `The broker's next check expires ${isUpperLimit ? "up to " : ""}${entryCount(entries)} that ${entries === 1 ? "is" : "are"} already older. ${COUNTING}`,
   fields: (seconds, change) => (
     <AmountField label="Time" units={SECONDS} initial={seconds || -1} onChange={(own) => change(Math.max(0, own))} />
   ),
@@ -173,12 +173,12 @@ const sizeQuota: PolicyForm<BacklogQuota> = {
 
 const ageQuota: PolicyForm<BacklogQuota> = {
   ...quotaForm("limitTime", "Age", SECONDS, 1),
-  consequence(quota, { entries }) {
+  consequence(quota, { entries, isUpperLimit }) {
     if (entries === 0) return "No backlog is that old now.";
     const outcome = evicts(quota)
       ? "The broker drops them for good, by default with their whole ledgers, so the console cannot know when."
       : `Once the broker notices that, ${AT_LIMIT[quota.policy]} until consumers catch up.`;
-    return `${entryCount(entries)} ${entries === 1 ? "is" : "are"} already older. ${outcome} ${COUNTING}`;
+    return `${isUpperLimit ? "Up to " : ""}${entryCount(entries)} ${entries === 1 ? "is" : "are"} already older. ${outcome} ${COUNTING}`;
   },
 };
 

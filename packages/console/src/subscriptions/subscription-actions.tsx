@@ -46,7 +46,7 @@ function localTime(ms: number): string {
 function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: DialogProps): ReactNode {
   const [place, setPlace] = useState<"earliest" | "latest" | "time">("time");
   const time = useField(localTime(Date.now() - 600_000), (text) =>
-    place === "time" && Number.isNaN(Date.parse(text)) ? "Enter a time." : undefined,
+    place === "time" && !(Date.parse(text) >= 0) ? "Enter a time since 1970." : undefined,
   );
   const target: SeekTarget = place === "time" ? Date.parse(time.value) : place;
   const change: Change = { run: (cluster) => seek(cluster, topic, partitions, subscription, target) };
@@ -66,17 +66,29 @@ function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: 
     time.onChange(text);
     setPlace("time");
   };
+  const choose = (own: typeof place): void => {
+    // The browser does not send a form with half a time, even if that is unused.
+    if (time.value === "") time.onChange(localTime(Date.now()));
+    setPlace(own);
+  };
   const title = `Move ${subscription}`;
   return (
     <Confirm title={title} name={subscription} preview={preview} verb="Move the subscription" onClose={onClose}>
       <fieldset className="plain">
         <legend>Continue with</legend>
         {PLACES.map(([own, text]) => (
-          <CheckField key={own} group="place" isChecked={place === own} onChange={() => setPlace(own)}>
+          <CheckField key={own} group="place" isChecked={place === own} onChange={() => choose(own)}>
             {text}
           </CheckField>
         ))}
-        <TextField label="Time" type="datetime-local" step={1} {...time} onChange={enterTime} />
+        <TextField
+          label="Time"
+          type="datetime-local"
+          step={1}
+          max="9999-12-31T23:59:59"
+          {...time}
+          onChange={enterTime}
+        />
       </fieldset>
     </Confirm>
   );

@@ -11,7 +11,7 @@ interface ActionButtonProps {
   isDisabled?: boolean;
 }
 
-/** A button for an action whose success shows on the page. It is busy until the end, and shows why the action failed. */
+/** A button for an action whose success shows on the page. It ignores a double click, and shows why the action failed. */
 export function ActionButton({ action, onDone, children, isMain, isDisabled }: ActionButtonProps): ReactNode {
   const { run, start } = useAction(onDone);
   return (
@@ -20,7 +20,7 @@ export function ActionButton({ action, onDone, children, isMain, isDisabled }: A
         type="button"
         className={isMain ? "main" : ""}
         disabled={run?.state === "running" || isDisabled}
-        onClick={({ currentTarget }) => start(currentTarget.textContent, { run: action })}
+        onClick={({ currentTarget, detail }) => detail <= 1 && start(currentTarget.textContent, { run: action })}
       >
         {children}
       </button>

@@ -1,4 +1,4 @@
-import { type ChangeEvent, type InputHTMLAttributes, type ReactNode, useId, useState } from "react";
+import { type ChangeEvent, type InputHTMLAttributes, type MouseEvent, type ReactNode, useId, useState } from "react";
 import { afterEdit, withPlainBreaks } from "./line-breaks.ts";
 
 /** The text of a field as the user has typed it. Nothing writes a parsed value back. */
@@ -22,7 +22,7 @@ export function wholeNumberIn(text: string): number {
 
 interface TextFieldProps
   extends Field,
-    Pick<InputHTMLAttributes<Element>, "type" | "step" | "placeholder" | "disabled"> {
+    Pick<InputHTMLAttributes<Element>, "type" | "step" | "max" | "placeholder" | "disabled"> {
   label: string;
   /** What the field expects. */
   hint?: string | undefined;
@@ -97,6 +97,26 @@ export function SelectField(props: SelectProps): ReactNode {
       <label htmlFor={id}>{props.label}</label>
       <Select {...props} id={id} />
     </div>
+  );
+}
+
+interface FileInputProps extends Pick<InputHTMLAttributes<Element>, "id" | "accept" | "multiple" | "disabled"> {
+  onChange: (files: readonly File[]) => void;
+}
+
+/** Forgets its files when it opens, because a browser reports no change if the user picks a corrected file again. */
+export function FileInput({ onChange, ...attributes }: FileInputProps): ReactNode {
+  const forget = ({ currentTarget }: MouseEvent<HTMLInputElement>): void => {
+    currentTarget.value = "";
+    onChange([]);
+  };
+  return (
+    <input
+      {...attributes}
+      type="file"
+      onClick={forget}
+      onChange={({ target }) => onChange([...(target.files ?? [])])}
+    />
   );
 }
 

@@ -35,7 +35,7 @@ export function Form({ action, task, verb, title = verb, isLoss = false, buttons
           type="submit"
           className="main"
           disabled={task === undefined || action.run?.state === "running"}
-          onClick={(event) => isLoss && event.detail > 1 && event.preventDefault()}
+          onClick={(event) => event.detail > 1 && event.preventDefault()}
         >
           {verb}
         </button>

@@ -1,4 +1,8 @@
 // Checks that the console sends what was typed, and says what will be lost. The suite `hosts` runs the tables in WebKit.
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { type KeySharedPolicy, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startCluster } from "@pulsewire/server";
@@ -142,6 +146,49 @@ it("names the field of an incompatible schema, and drops the verdict when the te
   await page.getByRole("textbox", { name: "Definition" }).pressSequentially("/");
   await view.shows("This is not valid JSON");
   expect(await page.getByText("not compatible").count()).toBe(0);
+});
+
+it("keeps a typed definition when another client registers a version", async () => {
+  const { admin, view, page } = await start();
+  const order = (name: string): string => JSON.stringify({ type: "record", name: "Order", doc: name, fields: [] });
+  await admin.schemas.post("orders", { type: "AVRO", schema: order("first") });
+  await view.open("topic/schema?topic=orders");
+  const editor = page.getByRole("textbox", { name: "Definition" });
+  await editor.fill(order("typed"));
+  await admin.schemas.post("orders", {
+    type: "AVRO",
+    schema: order("first").replace("[]", '[{"name":"a","type":"int","default":1}]'),
+  });
+  await view.shows("compared with version 0");
+  expect(await editor.textContent()).toContain("typed");
+});
+
+it("reads a file again that is chosen again, and takes a double click for one", async () => {
+  const { admin, view, page, button } = await start();
+  const folder = mkdtempSync(join(tmpdir(), "import-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  await view.open("topic/produce?topic=orders");
+  for (const count of [2, 3]) {
+    writeFileSync(join(folder, "a.jsonl"), '{"value":"a"}\n'.repeat(count));
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByLabel(/^A file with/).click()]);
+    await chooser.setFiles(join(folder, "a.jsonl"));
+    await button(`Send ${count} messages`).waitFor();
+  }
+  const before = (await admin.topics.stats("orders")).msgInCounter;
+  await button("Send 3 messages").dblclick({ delay: 100 });
+  await view.shows("3 messages sent.");
+  expect((await admin.topics.stats("orders")).msgInCounter).toBe(before + 3);
+});
+
+it("moves a subscription to its start although the unused time is incomplete", async () => {
+  const { admin, view, page, button } = await start();
+  await admin.subscriptions.create("orders", "late");
+  await view.open("topic/subscriptions?topic=orders");
+  await button("Seek…").last().click();
+  await page.getByLabel("Time", { exact: true }).press("Backspace");
+  await page.getByRole("radio").first().check();
+  await button("Move the subscription").click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
 });
 
 it("shows a large JSON number as a number", async () => {
