@@ -29,7 +29,8 @@ function olderVersion(strategy: string): Case {
       const { client } = context;
       const topic = await enforcedTopic(context, `letters-${strategy}`, strategy);
       const older = await client.createProducer({ topic, schema: FIRST });
-      await client.createProducer({ topic, schema: SECOND });
+      // A worker registers no schema on its retry topic.
+      for (const name of [topic, `${topic}-s-RETRY`]) await client.createProducer({ topic: name, schema: SECOND });
       const dead = { topic: `${topic}-s-DLQ`, initialPosition: "Earliest" } as const;
       const typed = await client.subscribe({ ...dead, subscription: "typed", schema: SECOND });
       const consumer = await client.subscribe({ topic, ...RETRYING, schema: SECOND });
