@@ -20,10 +20,10 @@ it("derives the topic, its subscription and both letter topics", () => {
   const properties = { team: "a" };
   const billing = subscription({ topic: orders, retryEnable: true, subscriptionProperties: properties });
   const all = wanted({ orders, billing });
-  const subscriptions = [{ name: "s", initialPosition: "Earliest", properties }];
-  const common = { isOwned: true, schema: orders.schema.info, idlePolicies: {} };
-  const ofLetters = { ...common, origin: "billing in topics.ts", policies: {} };
-  expect(all).toMatchObject({
+  const subscriptions = [{ name: "s", initialPosition: "Earliest", properties, isReplicated: false }];
+  const common = { isOwned: true, schema: orders.schema.info, idlePolicies: {}, isReturnTopic: false };
+  const ofLetters = { ...common, origin: "billing in topics.ts", policies: {}, consumers: [] };
+  expect(all).toEqual({
     orders: {
       ...common,
       name: `${PREFIX}orders`,
@@ -32,6 +32,13 @@ it("derives the topic, its subscription and both letter topics", () => {
       policies: { messageTTL: 60 },
       definition: orders,
       subscriptions,
+      consumers: [
+        {
+          module: "topics.ts",
+          origin: "billing in topics.ts",
+          options: expect.objectContaining({ subscription: "s" }),
+        },
+      ],
     },
     "orders-s-RETRY": {
       ...ofLetters,
@@ -43,7 +50,7 @@ it("derives the topic, its subscription and both letter topics", () => {
       ...ofLetters,
       name: `${PREFIX}orders-s-DLQ`,
       letters: { kind: "dead-letter", sources: [`${PREFIX}orders`] },
-      subscriptions: [{ name: "dead-letters", initialPosition: "Earliest", properties: {} }],
+      subscriptions: [{ name: "dead-letters", initialPosition: "Earliest", properties: {}, isReplicated: false }],
     },
   });
   expect(Object.keys(all.orders.policies)).toEqual(["messageTTL"]);

@@ -190,12 +190,12 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
         subscriptionProperties: { team: "billing" }, deadLetterPolicy: { maxRedeliverCount: 1 },
       });`,
     );
-    expect(await applied(0, site(), module)).toMatch(
+    expect(await applied(0, site(), module, "--owner", "s-team")).toMatch(
       /create 1 missing partition\n.*subscription s on 2 more partitions/,
     );
     for (const name of ["a-partition-0", "a-partition-2", "b"]) {
       const { subscriptions } = await admin.topics.stats(`${namespace}/${name}`);
-      expect(subscriptions.s.subscriptionProperties).toMatchObject({ team: "billing" });
+      expect(subscriptions.s.subscriptionProperties).toEqual({ team: "billing", "pulsewire.owner": "s-team" });
     }
     for (const name of ["a", "b"])
       expect(await admin.subscriptions.list(`${namespace}/${name}-s-DLQ`)).toEqual(["dead-letters"]);
