@@ -21,7 +21,7 @@ export class JsonResource<T> {
    * `Invalid` if the value is not JSON.
    */
   async get(key: string): Promise<T | undefined> {
-    return (await this.#read(key))?.value;
+    return (await this.read(key))?.value;
   }
 
   async exists(key: string): Promise<boolean> {
@@ -50,7 +50,7 @@ export class JsonResource<T> {
    */
   async update(key: string, change: (value: T) => T, initial?: T): Promise<T> {
     for (let attempt = 0; attempt < UPDATE_ATTEMPTS_MAX; attempt++) {
-      const before = await this.#read(key);
+      const before = await this.read(key);
       if (before === undefined && initial === undefined) throw new ResourceError("NotFound", key);
       const text = JSON.stringify(before?.value);
       const after = change(before?.value ?? (initial as T));
@@ -97,7 +97,8 @@ export class JsonResource<T> {
     });
   }
 
-  async #read(key: string): Promise<{ value: T; version: number } | undefined> {
+  /** Like `get`, but also returns the version of the value. */
+  async read(key: string): Promise<{ value: T; version: number } | undefined> {
     const found = await guard(() => this.#store.get(key));
     if (found === undefined || found.value.length === 0) return undefined;
     try {

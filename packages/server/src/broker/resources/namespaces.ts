@@ -1,10 +1,16 @@
 import type { TopicName } from "@pulsewire/protocol";
-import type { MetadataStore } from "../../metadata/metadata-store.ts";
+import type { MetadataEvent, MetadataStore } from "../../metadata/metadata-store.ts";
 import type { Policies } from "../policies/policies.ts";
 import { JsonResource } from "./json-resource.ts";
 import { paths } from "./names.ts";
 
 const PREFIX = "/admin/policies/";
+
+/** The policies of a namespace as JSON, without its permissions. */
+interface KnownPolicies {
+  version: number;
+  text: string;
+}
 
 /**
  * Namespaces and their policies, stored in `/admin/policies/<tenant>/<namespace>`. All methods reject with a
@@ -59,10 +65,30 @@ export class Namespaces {
   }
 
   /** Calls `listener` with the full name of each namespace that is created, changed or deleted. */
-  watch(listener: (namespace: string) => void): Disposable {
+  watch(listener: (namespace: string, event: MetadataEvent) => void): Disposable {
     return this.#json.watch(PREFIX, (event) => {
       const name = event.key.slice(PREFIX.length);
-      if (name.includes("/")) listener(name);
+      if (name.includes("/")) listener(name, event);
+    });
+  }
+
+  /** Like `watch`, but leaves out changes of permissions. A namespace also stores those of all its topics. */
+  watchWithoutPermissions(listener: (namespace: string) => void): Disposable {
+    const known = new Map<string, KnownPolicies>();
+    return this.watch(async (namespace, { type, key }) => {
+      if (type !== "modified") {
+        known.delete(namespace);
+        return listener(namespace);
+      }
+      const last = known.get(namespace) ?? { version: Number.NaN, text: "" };
+      known.set(namespace, last);
+      // After a failure, the listener reads the policies itself, and reports the error.
+      const { value, version = Number.NaN } = (await this.#json.read(key).catch(() => undefined)) ?? {};
+      const text = JSON.stringify({ ...value, auth_policies: undefined });
+      // If this read has missed a version, a policy can have changed and changed back, and a topic can have loaded between.
+      const isSame = text === last.text && (version === last.version || version === last.version + 1);
+      Object.assign(last, { version, text });
+      if (!isSame) listener(namespace);
     });
   }
 }

@@ -6,7 +6,7 @@ import type { Topic } from "./topic.ts";
 const RESOURCE_GROUPS = `${paths.resourceGroups}/`;
 const MIGRATIONS = `${paths.clusterMigrations}/`;
 const LOCAL_POLICIES = `${paths.localPoliciesOfAll}/`;
-const TOPIC_POLICIES = "/admin/topic-policies/";
+const TOPIC_POLICIES = `${paths.allTopicPolicies}/`;
 
 export interface PolicyWatchOptions {
   namespaces: Namespaces;
@@ -19,18 +19,17 @@ export interface PolicyWatchOptions {
 export class PolicyWatch implements Disposable {
   readonly #options: PolicyWatchOptions;
   readonly #watches: Disposable[];
+  readonly #policyKeys = new WeakMap<Topic, string>();
   /** Number of changes so far. */
   changes = 0;
 
   constructor(options: PolicyWatchOptions) {
     this.#options = options;
     this.#watches = [
-      options.namespaces.watch((namespace) => this.#changed((topic) => topic.name.namespace === namespace)),
-      // Notify all topics of the namespace, because the policies of a partitioned topic also apply to its partitions.
-      // An unaffected topic only reads its policies once more.
-      options.metadata.watch(TOPIC_POLICIES, ({ key }) =>
-        this.#changed((topic) => key.startsWith(`${TOPIC_POLICIES}${topic.name.namespace}/`)),
+      options.namespaces.watchWithoutPermissions((namespace) =>
+        this.#changed((topic) => topic.name.namespace === namespace),
       ),
+      options.metadata.watch(TOPIC_POLICIES, ({ key }) => this.#changed((topic) => this.#policyKeyOf(topic) === key)),
       options.metadata.watch(RESOURCE_GROUPS, () => this.#changed(() => true)),
       options.metadata.watch(MIGRATIONS, () => this.#changed(() => true)),
       options.metadata.watch(LOCAL_POLICIES, ({ key }) =>
@@ -41,6 +40,12 @@ export class PolicyWatch implements Disposable {
 
   [Symbol.dispose](): void {
     for (const watch of this.#watches) watch[Symbol.dispose]();
+  }
+
+  /** Returns where the topic's own policies are stored. Partitions and segments have those of their whole topic. */
+  #policyKeyOf(topic: Topic): string {
+    if (!this.#policyKeys.has(topic)) this.#policyKeys.set(topic, paths.topicPolicies(topic.name.whole));
+    return this.#policyKeys.get(topic) as string;
   }
 
   #changed(concerns: (topic: Topic) => boolean): void {

@@ -8,6 +8,7 @@ import type { AckTracker } from "./ack-tracker.ts";
 import type { DeliveredEntries } from "./delivered-entries.ts";
 import type { OpenChunks } from "./open-chunks.ts";
 import type { SplitBatches } from "./split-batches.ts";
+import { TransactionAcks } from "./transaction-acks.ts";
 
 export interface PartitionAcknowledgerParts {
   readonly wire: ConsumerWire;
@@ -21,10 +22,12 @@ export interface PartitionAcknowledgerParts {
 export class PartitionAcknowledger {
   readonly #scope: PartitionScope;
   readonly #parts: PartitionAcknowledgerParts;
+  readonly #transactionAcks: TransactionAcks;
 
   constructor(scope: PartitionScope, parts: PartitionAcknowledgerParts) {
     this.#scope = scope;
     this.#parts = parts;
+    this.#transactionAcks = new TransactionAcks(parts.wire);
   }
 
   /** Returns whether a cumulative acknowledgement would include the first chunks of a later message. */
@@ -58,7 +61,7 @@ export class PartitionAcknowledger {
   /** Acknowledges a message as part of a transaction. Rejects with the broker's error. */
   async acknowledgeIn(transaction: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
     const { topic, consumer } = this.#scope;
-    const { wire, acks, splitBatches } = this.#parts;
+    const { acks, splitBatches } = this.#parts;
     splitBatches.onTransaction();
     const { life } = consumer;
     await consumer.whenAttached();
@@ -66,7 +69,7 @@ export class PartitionAcknowledger {
     if (consumer.life !== life) throw switchedError();
     // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
     acks.flush();
-    await wire.acknowledgeIn(transaction, place, cumulative);
+    await this.#transactionAcks.send(transaction, place, cumulative);
     this.#scope.consumer.observer.acknowledged(place, cumulative, true);
   }
 

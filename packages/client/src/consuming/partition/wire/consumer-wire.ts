@@ -12,8 +12,6 @@ import type { ConsumerHandler } from "../../../connection/handlers.ts";
 import { connectionLost, PulsarError, toPulsarError } from "../../../errors/errors.ts";
 import { type MessageId, messageIdOf } from "../../../messages/message-id.ts";
 import { bits, type TransactionId } from "../../../transactions/transaction-id.ts";
-import { AckSet } from "../entries/ack-set.ts";
-import type { AckPlace } from "../entries/places.ts";
 
 interface WireScope {
   readonly topic: string;
@@ -135,16 +133,10 @@ export class ConsumerWire {
     }));
   }
 
-  /** Acknowledges a message as part of a transaction. Rejects with the broker's error, such as `TransactionConflict`. */
-  async acknowledgeIn(id: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
+  /** Acknowledges messages as part of a transaction. Rejects with the broker's error, such as `TransactionConflict`. */
+  async acknowledgeIn(id: TransactionId, messageId: MessageIdData[], cumulative: boolean): Promise<void> {
     const { consumerId } = this.#scope;
     const ackType = cumulative ? CommandAckAckType.Cumulative : CommandAckAckType.Individual;
-    // Acknowledge each chunk of a chunked message. A cumulative acknowledgement already includes the earlier chunks.
-    const places =
-      cumulative || place.chunks === undefined
-        ? [place]
-        : place.chunks.map((c) => ({ ...c, batchIndex: -1, batchSize: 0 }));
-    const messageId = places.map((one) => idData(one, cumulative));
     await this.request(`acknowledging in transaction ${id} on`, (requestId) => ({
       type: CommandType.ACK,
       body: { consumerId, ackType, messageId, requestId, ...bits(id) },
@@ -171,13 +163,3 @@ export class ConsumerWire {
 
 /** Creates the SUBSCRIBE command of a request. */
 type Subscribing = (requestId: number) => CommandSubscribe;
-
-function idData({ ledgerId, entryId, batchIndex, batchSize }: AckPlace, cumulative: boolean): MessageIdData {
-  if (batchIndex < 0 || batchSize === 0) return { ledgerId, entryId };
-  const set = new AckSet(ledgerId, entryId, batchSize);
-  if (cumulative) set.acknowledgeUpTo(batchIndex);
-  else set.acknowledge(batchIndex);
-  // Acknowledge the whole entry if this covers all messages of its batch.
-  if (set.complete) return { ledgerId, entryId };
-  return { ledgerId, entryId, batchSize, ackSet: set.toBits() };
-}

@@ -12,23 +12,36 @@ export function isComplete(ackSet: AckSet): boolean {
 
 /** Returns whether both sets acknowledge the same message of a batch. */
 export function overlap(a: AckSet, b: AckSet, batchSize: number): boolean {
-  for (let index = 0; index < batchSize; index++) if (!isUnacked(a, index) && !isUnacked(b, index)) return true;
+  for (let first = 0; first < batchSize; first += 32) {
+    if ((ackedBits(a, first, batchSize) & ackedBits(b, first, batchSize)) !== 0) return true;
+  }
   return false;
 }
 
 /** Returns the number of messages of a batch that a set acknowledges. */
 export function countAcked(ackSet: AckSet, batchSize: number): number {
   let count = 0;
-  for (let index = 0; index < batchSize; index++) if (!isUnacked(ackSet, index)) count++;
+  for (let first = 0; first < batchSize; first += 32) {
+    for (let bits = ackedBits(ackSet, first, batchSize); bits !== 0; bits &= bits - 1) count++;
+  }
   return count;
 }
 
 /** Returns whether a message of a batch is unacknowledged. */
 export function isUnacked(ackSet: AckSet, index: number): boolean {
+  return ((halfOf(ackSet, index) >>> (index & 31)) & 1) === 1;
+}
+
+/** Returns one bit for each of the 32 messages from `first` on that is acknowledged. */
+function ackedBits(ackSet: AckSet, first: number, batchSize: number): number {
+  return ~halfOf(ackSet, first) & (-1 >>> Math.max(0, first + 32 - batchSize));
+}
+
+/** Returns the 32 bits that include the bit of a message. */
+function halfOf(ackSet: AckSet, index: number): number {
   // Missing words count as 0, because Java omits them at the end.
   const word = ackSet[index >>> 6];
-  const half = (index & 32) === 0 ? word?.low : word?.high;
-  return (((half ?? 0) >>> (index & 31)) & 1) === 1;
+  return ((index & 32) === 0 ? word?.low : word?.high) ?? 0;
 }
 
 /** Returns the index of the first unacknowledged message of a batch, or infinity if all are acknowledged. */

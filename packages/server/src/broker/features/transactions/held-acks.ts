@@ -14,6 +14,13 @@ import { countAcked, firstUnacked, intersection, isComplete, isUnacked, overlap 
 /** The acknowledgements that are not part of an open transaction. */
 type AcknowledgedCursor = Pick<ManagedCursor, "isAcknowledged" | "ackSetOf" | "markDeleted">;
 
+/** The held acknowledgements of one entry. */
+interface HeldEntry {
+  readonly acks: HeldAck[];
+  /** The messages that none of them holds. Empty if one holds the whole entry. */
+  left: AckSet;
+}
+
 /**
  * The acknowledgements of open transactions on one subscription. Their messages are neither acknowledged nor delivered
  * again. Two transactions cannot hold the same message.
@@ -22,7 +29,7 @@ export class HeldAcks {
   readonly #label: string;
   readonly #cursor: AcknowledgedCursor;
   readonly #combinesParts: boolean;
-  readonly #entries = new PositionMap<HeldAck[]>();
+  readonly #entries = new PositionMap<HeldEntry>();
   readonly #transactions = new Map<string, TransactionAcks>();
   #cumulative: { readonly transaction: string; readonly ack: HeldAck } | undefined;
 
@@ -50,17 +57,14 @@ export class HeldAcks {
     const isAcked = ackSet !== undefined && acked !== undefined && overlap(ackSet, acked, batchSize);
     if ((isAcked && this.#combinesParts) || this.#cursor.isAcknowledged(position))
       throw this.#conflict(transaction, `${what} already acked before.`);
-    const taken = this.#entries.get(position)?.some((other) => {
-      return ackSet === undefined || other.ackSet === undefined || overlap(ackSet, other.ackSet, batchSize);
-    });
+    const left = this.#entries.get(position)?.left;
+    const taken = left !== undefined && (ackSet === undefined || overlap(ackSet, left, batchSize));
     if (taken || isAcked) throw this.#conflict(transaction, `${what} in pending ack status.`);
   }
 
   /** Holds an acknowledgement. Returns the number of messages in it. */
   hold(transaction: string, ack: HeldAck): number {
-    const others = this.#entries.get(ack.position);
-    if (others === undefined) this.#entries.set(ack.position, [ack]);
-    else others.push(ack);
+    this.#add(ack);
     this.#acksOf(transaction).individual.push(ack);
     return ack.ackSet === undefined ? ack.batchSize : countAcked(ack.ackSet, ack.batchSize);
   }
@@ -91,11 +95,13 @@ export class HeldAcks {
     if (acks === undefined) return undefined;
     this.#transactions.delete(transaction);
     if (this.#cumulative?.transaction === transaction) this.#cumulative = undefined;
-    for (const ack of acks.individual) {
-      const others = (this.#entries.get(ack.position) ?? []).filter((other) => other !== ack);
-      if (others.length === 0) this.#entries.delete(ack.position);
-      else this.#entries.set(ack.position, others);
-    }
+    const taken = new Set(acks.individual);
+    const others = acks.individual.flatMap(({ position }) => {
+      const all = this.#entries.get(position)?.acks ?? [];
+      this.#entries.delete(position);
+      return all.filter((ack) => !taken.has(ack));
+    });
+    for (const ack of others) this.#add(ack);
     return acks;
   }
 
@@ -104,12 +110,8 @@ export class HeldAcks {
    * @param ackSet The unacknowledged messages of the entry. Undefined if none is acknowledged.
    */
   unheld(position: Position, ackSet: AckSet | undefined): AckSet | undefined {
-    let left = ackSet;
-    for (const held of this.#entries.get(position) ?? []) {
-      if (held.ackSet === undefined) return [];
-      left = left === undefined ? held.ackSet : intersection(left, held.ackSet);
-    }
-    return left;
+    const left = this.#entries.get(position)?.left;
+    return left === undefined || ackSet === undefined ? (left ?? ackSet) : intersection(ackSet, left);
   }
 
   /** Returns whether transactions hold all unacknowledged messages of an entry. */
@@ -121,9 +123,16 @@ export class HeldAcks {
 
   /** Returns whether a transaction holds an entry, or one message of it. */
   holds(position: Position, batchIndex?: number): boolean {
-    return (this.#entries.get(position) ?? []).some(
-      ({ ackSet }) => ackSet === undefined || batchIndex === undefined || !isUnacked(ackSet, batchIndex),
-    );
+    const left = this.#entries.get(position)?.left;
+    return left !== undefined && (batchIndex === undefined || !isUnacked(left, batchIndex));
+  }
+
+  #add(ack: HeldAck): void {
+    const { position, ackSet = [] } = ack;
+    const entry = this.#entries.get(position);
+    if (entry === undefined) return this.#entries.set(position, { acks: [ack], left: ackSet });
+    entry.acks.push(ack);
+    entry.left = intersection(entry.left, ackSet);
   }
 
   #acksOf(transaction: string): TransactionAcks {
