@@ -124,6 +124,40 @@ export const TRANSACTIONS: readonly Case[] = [
     },
   },
   {
+    name: "transaction: a conflict in a batch fails only its own message",
+    async run({ client, topic }) {
+      const t = topic("txn-batch-conflict");
+      const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
+      await sendAll(await client.createProducer({ topic: t, batchingMaxPublishDelayMs: 500 }), numbers(0, 70));
+      const messages = await take(consumer, 70, { ack: false });
+      equal(messages[0]?.messageId.batchSize, 70, "the size of the batch");
+      const failures = async (transaction, some) => {
+        const results = await Promise.allSettled(some.map((message) => consumer.acknowledge(message, { transaction })));
+        return results.flatMap((result, i) =>
+          result.status === "rejected" ? [[some[i].text(), result.reason.code]] : [],
+        );
+      };
+      const [first, second] = [await client.newTransaction(), await client.newTransaction()];
+      const held = [messages[3], messages[65]];
+      equal(await failures(first, held), [], "failures in the first transaction");
+      const conflicts = held.map((message) => [message.text(), "TransactionConflict"]);
+      equal(await failures(second, messages), conflicts, "failures while the first is open");
+      await second.abort();
+      await first.commit();
+      const third = await client.newTransaction();
+      equal(await failures(third, messages), conflicts, "failures after its commit");
+      await third.abort();
+      const last = await client.newTransaction();
+      const others = messages.filter((message) => !held.includes(message));
+      equal(await failures(last, others), [], "failures among the other messages");
+      await last.commit();
+      await consumer.close();
+      await (await client.createProducer({ topic: t })).send("next");
+      const again = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
+      equal(texts(await take(again, 1)), ["next"], "the next message");
+    },
+  },
+  {
     name: "transaction: an expired transaction is aborted",
     async run({ client, topic }) {
       const t = topic("txn-timeout");

@@ -74,6 +74,40 @@ describe("an acknowledgement in a transaction", () => {
     expect(acks(f)).toEqual([sent, ["cumulative", "1"]]);
   });
 
+  it("shares a request with those of the same batch and transaction, but never covers a whole batch", async () => {
+    const f = await coordinated({ type: "Shared" });
+    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
+    const messages = await take(f.consumer, 8);
+    const [one, two] = [await f.client.newTransaction(), await f.client.newTransaction()];
+    await f.consumer.acknowledge(messages[7], { transaction: two });
+    const wanted = [one, one, one, one, one, two, one];
+    await Promise.all(wanted.map((transaction, i) => f.consumer.acknowledge(messages[i], { transaction })));
+    const sent = acks(f).map(([, id], i) => `${id} in ${f.broker.of(CommandType.ACK)[i].txnidLeastBits}`);
+    expect(sent.sort()).toEqual(["0/7 in 0", "0/8 in 0", "1/10 in 0", "1/13 in 1", "1/7 in 1"]);
+  });
+
+  it("fails alone if its message conflicts, and with the rest of its batch after another error", async () => {
+    const f = await coordinated({ type: "Shared" });
+    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
+    const [a, b, c, , e, g] = await take(f.consumer, 8);
+    f.broker.on(CommandType.ACK, ({ requestId, consumerId, messageId: [{ entryId, ackSet }] }, connection) => {
+      if (entryId === 0 && (ackSet[0].low & 0b10) !== 0) return false;
+      const error = entryId === 0 ? ServerError.TransactionConflict : ServerError.NotAllowedError;
+      connection.send({ type: CommandType.ACK_RESPONSE, body: { requestId, consumerId, error, message: "no" } });
+      return true;
+    });
+    const transaction = await f.client.newTransaction();
+    const results = [a, b, c, e, g].map((message) => outcome(f.consumer.acknowledge(message, { transaction })));
+    expect(await Promise.all(results)).toEqual([
+      "resolved",
+      "TransactionConflict",
+      "resolved",
+      "NotAllowedError",
+      "NotAllowedError",
+    ]);
+    expect(acks(f).filter(([, id]) => id.startsWith("1/"))).toHaveLength(1);
+  });
+
   it("stays with the first transaction if a second one conflicts with it", async () => {
     const f = await coordinated({ type: "Shared" });
     f.broker.deliver({ entryId: 3, texts: ["a"] });

@@ -48,3 +48,27 @@ it("follows the date of the machine after a sleep", () => {
   base.now = () => awakeMs;
   expect(clock.now()).toBe(awakeMs);
 });
+
+it("skips most ticks of a long move, but not those around a timer and before the end", async () => {
+  const { clock } = fixture();
+  const dayMs = 86_400_000;
+  const ticks: number[] = [];
+  let overdueMs = 0;
+  clock.setTicker(10_000, () => ticks.push(clock.monotonicMs()));
+  const look = (): void => {
+    overdueMs = Math.max(overdueMs, clock.monotonicMs() - (ticks.at(-1) ?? 0));
+    clock.setTimer(30_000, look, { recurring: true });
+  };
+  look();
+  const exact: number[] = [];
+  for (const days of [40, 333]) clock.setTimer(days * dayMs, () => exact.push(clock.monotonicMs() / dayMs));
+  await clock.advance(1000 * dayMs);
+
+  expect(exact).toEqual([40, 333]);
+  expect(overdueMs).toBeLessThan(10_000);
+  expect(ticks.length).toBeLessThan(200);
+  const days = ticks.map((ms) => Math.floor(ms / dayMs));
+  expect(Math.max(...days.map((day, index) => day - (days[index - 1] ?? 0)))).toBe(10);
+  const around = [1, 2, 3, 37, 38, 39, 40, 41, 42, 330, 331, 332, 333, 334, 335, 997, 998, 999, 1000];
+  expect(days).toEqual(expect.arrayContaining(around));
+});

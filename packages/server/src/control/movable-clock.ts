@@ -13,10 +13,23 @@ interface Entry {
 
 /**
  * Maximum number of times that one move stops to run recurring timers. An idle cluster has 20 million ticks in a year,
- * and they do nothing, so most of them are skipped. A tick can therefore be late by a thousandth of the move, or more if
+ * and they do nothing, so most of them are skipped. Any tick can therefore be late by a thousandth of the move, or more if
  * clients react slowly.
  */
 const STOPS_MAX = 1000;
+
+/**
+ * A test sees the cluster only when a timer expires and when the move ends. Between these moments, a tick can be late by
+ * this share of its distance from the nearer one. So the stops are dense again before the next one, because some work
+ * takes several ticks, such as expiring messages and then deleting their ledger.
+ */
+const QUIET_SHARE = 0.25;
+
+/**
+ * Returns the limit of that delay in a move of `ms`. A waiting time can start with a late tick: a topic is inactive from
+ * the check that deletes its last subscription.
+ */
+const quietLimitMs = (ms: number): number => Math.max(90_000, ms / 100);
 
 /** Real time that one move may spend on recurring timers, in ms. If clients react slowly, more ticks are skipped. */
 const RECURRING_MS = 2000;
@@ -171,6 +184,7 @@ export class MovableClock implements Clock {
     await react();
     // Add a millisecond, because times are sent between clients and brokers in whole milliseconds.
     const targetMs = this.monotonicMs() + (ms > 0 ? ms + 1 : 0);
+    let seenMs = this.monotonicMs();
     for (;;) {
       const next = this.#nextDue(targetMs);
       if (next === undefined) break;
@@ -178,10 +192,14 @@ export class MovableClock implements Clock {
         this.#moveTo(next.dueMs);
         this.#run(next);
         await react();
+        seenMs = next.dueMs;
       } else {
-        const lateMs = ms * Math.max(1 / this.stopsMax, stopMs / RECURRING_MS);
+        const exactMs = this.#nextExactMs(targetMs);
+        const distanceMs = Math.min(next.dueMs - seenMs, exactMs - next.dueMs);
+        const quietMs = Math.min(distanceMs * QUIET_SHARE, quietLimitMs(ms));
+        const lateMs = Math.max(quietMs, ms / this.stopsMax, (ms * stopMs) / RECURRING_MS);
         const startMs = this.#base.monotonicMs();
-        await this.#recur(Math.min(next.dueMs + lateMs, targetMs), react);
+        await this.#recur(Math.min(next.dueMs + lateMs, exactMs), react);
         stopMs = this.#base.monotonicMs() - startMs;
       }
     }
@@ -189,15 +207,17 @@ export class MovableClock implements Clock {
     await react();
   }
 
-  /**
-   * Moves time ahead to `latestMs`, but not past the next timer that is not recurring. Then lets each due recurring
-   * timer expire once.
-   */
-  async #recur(latestMs: number, react: () => Promise<void>): Promise<void> {
-    let untilMs = latestMs;
+  /** Returns when the next timer that is not recurring expires, or `latestMs` if that is earlier. */
+  #nextExactMs(latestMs: number): number {
+    let nextMs = latestMs;
     for (const { recurring, dueMs } of this.#entries) {
-      if (recurring === undefined && dueMs < untilMs) untilMs = dueMs;
+      if (recurring === undefined && dueMs < nextMs) nextMs = dueMs;
     }
+    return nextMs;
+  }
+
+  /** Moves time ahead to `untilMs`, and lets each due recurring timer expire once. */
+  async #recur(untilMs: number, react: () => Promise<void>): Promise<void> {
     this.#moveTo(untilMs);
     // Run tickers before checks. A ticker proves that a node is alive, and a check looks for that proof.
     for (const kind of ["tick", "check"] as const) {

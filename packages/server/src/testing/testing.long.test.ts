@@ -151,32 +151,6 @@ describe("virtual time", () => {
     await movable.advance(20);
   });
 
-  it("runs recurring timers at most a thousand times per advance", async () => {
-    const movable = movableClock();
-    const hourMs = 3_600_000;
-    const startMs = movable.monotonicMs();
-    let [ticks, seenMs, overdueMs] = [0, startMs, 0];
-    movable.setTicker(10_000, () => {
-      ticks++;
-      seenMs = movable.monotonicMs();
-    });
-    const look = (): void => {
-      overdueMs = Math.max(overdueMs, movable.monotonicMs() - seenMs);
-      movable.setTimer(30_000, look, { recurring: true });
-    };
-    look();
-    const exact: number[] = [];
-    for (const hours of [1, 1000, 8000]) {
-      movable.setTimer(hours * hourMs, () => exact.push(Math.round((movable.monotonicMs() - startMs) / 10_000)));
-    }
-    await movable.advance(365 * 24 * hourMs);
-    expect(ticks).toBeGreaterThan(500);
-    expect(ticks).toBeLessThanOrEqual(1004);
-    expect(exact).toEqual([360, 360_000, 2_880_000]);
-    // Every timer sees a recent tick.
-    expect(overdueMs).toBeLessThan(10_000);
-  });
-
   it("can skip a month while a client stays connected and its message expires", async () => {
     await using t = await startTestCluster({ clock: "virtual", network: "memory" });
     await t.admin.namespaces.setPolicy("public/default", "messageTTL", 86_400);

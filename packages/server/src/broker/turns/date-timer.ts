@@ -12,15 +12,19 @@ export function setDateTimer(clock: Clock, dueMs: number, callback: () => void):
   if (delayMs <= LOOK_MS) return clock.setTimer(delayMs, callback);
   const cancel = (): void => {
     timer.cancel();
-    ticker.cancel();
+    look.cancel();
   };
   const expire = (): void => {
     cancel();
     callback();
   };
   const timer = clock.setTimer(delayMs, expire);
-  const ticker = clock.setTicker(LOOK_MS, () => {
+  // This is no ticker, because a test's clock runs the skipped ticks first. One of them can expire a delayed message.
+  const lookLater = (): Timer => clock.setTimer(LOOK_MS, onLook, { recurring: true });
+  const onLook = (): void => {
     if (clock.now() >= dueMs) expire();
-  });
+    else look = lookLater();
+  };
+  let look = lookLater();
   return { cancel };
 }

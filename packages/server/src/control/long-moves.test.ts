@@ -1,0 +1,42 @@
+import { describe, expect, it } from "vitest";
+import { startTestCluster } from "../testing/start-test-cluster.ts";
+
+const DAY_MS = 86_400_000;
+const NAMESPACE = "public/default";
+const start = () => startTestCluster({ clock: "virtual", network: "memory" });
+
+describe("a move of a month", () => {
+  it("delivers a delayed message at its time, unless it has expired shortly before", async () => {
+    await using t = await start();
+    await t.admin.namespaces.setPolicy(NAMESPACE, "messageTTL", 15 * 86_400);
+    const startMs = t.time.now();
+    const heard = [];
+    const delays = { expired: 15 * DAY_MS + 600_000, late: 15 * DAY_MS - 600_000, early: 3 * DAY_MS };
+    for (const [topic, deliverAfterMs] of Object.entries(delays)) {
+      const consumer = await t.client.subscribe({ topic, subscription: "s", type: "Shared" });
+      void consumer.run(() => void heard.push([topic, Math.round((t.time.now() - startMs) / 60_000) * 60_000]));
+      await (await t.client.createProducer({ topic })).send({ data: topic, deliverAfterMs });
+    }
+    await t.time.advance(30 * DAY_MS);
+    expect(heard).toEqual([
+      ["early", delays.early],
+      ["late", delays.late],
+    ]);
+  });
+
+  it.each([
+    [29.5, []],
+    [30.5, [`persistent://${NAMESPACE}/t`]],
+  ])("counts a topic's inactivity from the expiry of its subscription (%d days together)", async (days, left) => {
+    await using t = await start();
+    await t.admin.namespaces.setPolicy(NAMESPACE, "subscriptionExpirationTime", 14 * 24 * 60);
+    await t.admin.namespaces.setPolicy(NAMESPACE, "inactiveTopicPolicies", {
+      deleteWhileInactive: true,
+      inactiveTopicDeleteMode: "delete_when_no_subscriptions",
+      maxInactiveDurationSeconds: (days - 14) * 86_400,
+    });
+    await t.admin.subscriptions.create("t", "s", "earliest");
+    await t.time.advance(30 * DAY_MS);
+    expect(await t.admin.topics.list(NAMESPACE)).toEqual(left);
+  });
+});
