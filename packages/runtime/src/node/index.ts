@@ -39,6 +39,9 @@ export {
   removeAll,
   writePrivateFile,
 } from "./node-files.ts";
+
+import { KeptConnections } from "./kept-connections.ts";
+
 export { heapLeftBytes } from "./node-heap.ts";
 export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";
@@ -133,7 +136,7 @@ export function createNodeClientRuntime(): ClientRuntime {
 }
 
 function outgoing(): Pick<Network, "connect" | "fetch"> {
-  const memory: Outgoing = { order: new AddressOrder(), contexts: new SecureContexts() };
+  const memory: Outgoing = { order: new AddressOrder(), contexts: new SecureContexts(), kept: new KeptConnections() };
   return {
     connect: (address, options = {}) => connect(address, options, memory),
     fetch: (request, options) => nodeFetch(request, options, memory),

@@ -8,6 +8,7 @@ import type { ClientTlsOptions } from "../tls-options.ts";
 import type { AddressOrder } from "./address-order.ts";
 import { checkCertificates, checkIdentity } from "./check-pem.ts";
 import { proxyAdvice, proxyFor, routeText, TunnelError, tunnelOptions } from "./forward-proxy.ts";
+import type { KeptConnections } from "./kept-connections.ts";
 import { loadTls } from "./node-libraries.cjs";
 import { openSslReason } from "./openssl-reason.ts";
 import { type SecureContexts, textsOf } from "./secure-contexts.ts";
@@ -25,6 +26,7 @@ export const USER_AGENT = "Pulsewire";
 export interface Outgoing {
   readonly order: AddressOrder;
   readonly contexts: SecureContexts;
+  readonly kept: KeptConnections;
 }
 
 /** Converts TLS settings to the options of Node.js. */

@@ -7,10 +7,12 @@ import { isHarmlessHeader, REDIRECTS_MAX, redirectOf } from "../reach/redirects.
 import { dropsTls, portOf } from "../reach/service-url.ts";
 import { AddressOrder } from "./address-order.ts";
 import { checkForwarded, proxyFor, requestToProxy, routeText, tunnelOptions } from "./forward-proxy.ts";
+import { KeptConnections } from "./kept-connections.ts";
 import { nodeClock } from "./node-clock.ts";
 import { CONNECT_TIMEOUT_MS, type Outgoing, tlsOptions, USER_AGENT, webFailure } from "./node-connect.ts";
 import { loadHttp, loadHttps } from "./node-libraries.cjs";
 import { SecureContexts } from "./secure-contexts.ts";
+import { system } from "./system-timers.ts";
 
 /** Brokers return the properties of a stored message as a header, which can be as large as the message. */
 const HEADER_BYTES_MAX = 16 * 1024 * 1024;
@@ -27,7 +29,7 @@ interface Hop {
 export async function nodeFetch(
   request: Request,
   options: FetchOptions = {},
-  memory: Outgoing = { order: new AddressOrder(), contexts: new SecureContexts() },
+  memory: Outgoing = { order: new AddressOrder(), contexts: new SecureContexts(), kept: new KeptConnections() },
 ): Promise<Response> {
   const broken = await brokenResponses();
   if (broken !== undefined) throw new NetworkError("Unsupported", broken);
@@ -80,30 +82,39 @@ function redirected(hop: Hop, url: URL, status: number): Hop {
   return { url, method: "GET", headers, body: new Uint8Array(0) };
 }
 
-function send(hop: Hop, options: FetchOptions, signal: AbortSignal, { order, contexts }: Outgoing): Promise<Response> {
+function send(hop: Hop, options: FetchOptions, signal: AbortSignal, memory: Outgoing): Promise<Response> {
+  const { order, contexts, kept } = memory;
   const headers: Record<string, string> = { "user-agent": USER_AGENT, ...Object.fromEntries(hop.headers) };
   const connectMs = Math.min(CONNECT_TIMEOUT_MS, options.timeoutMs ?? REQUEST_TIMEOUT_MS);
   if (hop.body.length > 0) headers["content-length"] = String(hop.body.length);
   return new Promise<Response>((resolve, reject) => {
-    // Use no agent, so that the connection closes after the response.
+    const isSecure = hop.url.protocol === "https:";
     const common = {
       method: hop.method,
       headers,
       signal,
-      agent: false,
+      // Without an agent, the connection closes after the response.
+      agent: isSecure && kept.agentFor(options.tls ?? {}, system.now()),
       maxHeaderSize: HEADER_BYTES_MAX,
       ...order.optionsFor(portOf(hop.url), connectMs),
     };
-    const tls = hop.url.protocol === "https:" ? tlsOptions(options.tls, contexts) : {};
+    const tls = isSecure ? tlsOptions(options.tls, contexts) : {};
     const outgoing = start(hop.url, common, tls, signal);
-    outgoing.once("socket", (socket) => order.watch(socket));
+    outgoing.once("socket", (socket) => outgoing.reusedSocket || order.watch(socket));
+    let isAnswered = false;
     outgoing.on("error", (error) => {
+      // The server can close an unused connection while a request is on its way. Only a read is safe to repeat.
+      if (outgoing.reusedSocket && hop.method === "GET" && !isAnswered && !signal.aborted) {
+        return resolve(send(hop, options, signal, { ...memory, kept: new KeptConnections() }));
+      }
       // The caller can send the next request before the socket has closed.
       if (outgoing.socket) order.learnFrom(outgoing.socket);
       reject(error);
     });
-    const bytesMax = options.answerBytesMax ?? ANSWER_BYTES_MAX;
-    outgoing.on("response", (incoming) => read(incoming, bytesMax, hop.url.href).then(resolve, reject));
+    outgoing.on("response", (incoming) => {
+      isAnswered = true;
+      read(incoming, options.answerBytesMax ?? ANSWER_BYTES_MAX, hop.url.href).then(resolve, reject);
+    });
     outgoing.end(hop.body);
   });
 }

@@ -1,0 +1,86 @@
+import { once } from "node:events";
+import { createServer } from "node:https";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { AddressOrder } from "./address-order.ts";
+import { certify } from "./certificate-fixture.ts";
+import { KeptConnections } from "./kept-connections.ts";
+import { nodeFetch } from "./node-fetch.ts";
+import { SecureContexts } from "./secure-contexts.ts";
+
+const SERVER = certify("broker");
+const TRUSTED = { ca: SERVER.cert, serverName: "broker" };
+
+/** Starts a server that answers with the number of the connection, and the name in the client's certificate. */
+async function start() {
+  const sockets = [];
+  const seen = [];
+  const server = createServer({ ...SERVER, requestCert: true, rejectUnauthorized: false }, (request, response) => {
+    const { socket, method, url } = request;
+    const isReused = sockets.includes(socket);
+    if (!isReused) sockets.push(socket);
+    seen.push(`${method} ${url}`);
+    if (url === "/always-cut" || (url === "/cut" && isReused)) return socket.destroy();
+    response.end([sockets.indexOf(socket), socket.getPeerCertificate().subject?.CN].join(" ").trim());
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  // The agent's clock stands still, so that a busy machine opens no new connection.
+  const real = new KeptConnections();
+  const kept = { agentFor: (tls) => Object.assign(real.agentFor(tls, 0), { keepSocketAlive: () => true }) };
+  const memory = { order: new AddressOrder(), contexts: new SecureContexts(), kept };
+  const ask = (tls, method = "GET", path = "/") =>
+    nodeFetch(new Request(`https://127.0.0.1:${server.address().port}${path}`, { method }), { tls }, memory).then(
+      (response) => response.text(),
+      (error) => error.code,
+    );
+  return { ask, seen };
+}
+
+describe("an HTTPS connection", () => {
+  it("serves later requests, until a certificate is renewed", async () => {
+    const { ask } = await start();
+    let identity = certify("old");
+    let ca = SERVER.cert;
+    const tls = () => ({ serverName: "broker", renewed: { identity: () => identity, ca: () => ca } });
+    expect([await ask(tls()), await ask(tls(), "PUT"), await ask(tls())]).toEqual(["0 old", "0 old", "0 old"]);
+    identity = certify("new");
+    expect([await ask(tls()), await ask(tls())]).toEqual(["1 new", "1 new"]);
+    ca = certify("other").cert;
+    expect(await ask(tls())).toBe("TlsFailed");
+  });
+
+  it.each([
+    [{ ca: SERVER.cert, verifyHostname: false }, { ca: SERVER.cert }],
+    [{ allowInsecure: true }, {}],
+    [TRUSTED, { ...TRUSTED, serverName: "other" }],
+    [TRUSTED, { ...TRUSTED, serverName: "10.0.0.1" }],
+  ])("serves no request that checks the server differently (%#)", async (first, second) => {
+    const { ask } = await start();
+    expect([await ask(first), await ask(second)]).toEqual(["0", "TlsFailed"]);
+  });
+
+  it("is replaced once for a read if the server closes it, and never for a change", async () => {
+    const { ask, seen } = await start();
+    const results = [];
+    for (const request of [
+      ["GET", "/cut"],
+      ["GET", "/always-cut"],
+      ["POST", "/cut"],
+    ]) {
+      await ask(TRUSTED);
+      seen.length = 0;
+      results.push([await ask(TRUSTED, ...request), seen.length]);
+    }
+    expect(results).toEqual([
+      ["1", 2],
+      ["ConnectFailed", 2],
+      ["ConnectFailed", 1],
+    ]);
+  });
+
+  it("is not reused after a pause of a second, even if no timer has run", () => {
+    const kept = new KeptConnections();
+    const agents = [0, 900, 1800, 2800].map((nowMs) => kept.agentFor(TRUSTED, nowMs));
+    expect(agents.map((agent) => agents.indexOf(agent))).toEqual([0, 0, 0, 3]);
+  });
+});
