@@ -29,12 +29,23 @@ type StoredStart =
 type StoredWitness = [ledgerId: number, entryId: number, fingerprint: number, lastAtMs?: number];
 type StoredPartition = [index: number, start: StoredStart, witness?: StoredWitness];
 
-export function formatPosition(topic: string, positions: Positions): string {
-  const partitions = [...positions].map(
-    ([index, start]): StoredPartition =>
-      start.witness ? [index, storedStart(start), storedWitness(start.witness)] : [index, storedStart(start)],
-  );
-  const base64 = toBase64(new TextEncoder().encode(JSON.stringify([topic, ...partitions])));
+/** @param known The JSON of starts that earlier calls have seen. Between two messages, only one partition moves. */
+export function formatPosition(
+  topic: string,
+  positions: Positions,
+  known: WeakMap<StartPosition, string> = new WeakMap(),
+): string {
+  let json = JSON.stringify(topic);
+  for (const [index, start] of positions) {
+    let text = known.get(start);
+    if (text === undefined) {
+      text =
+        JSON.stringify(storedStart(start)) + (start.witness ? `,${JSON.stringify(storedWitness(start.witness))}` : "");
+      known.set(start, text);
+    }
+    json += `,[${index},${text}]`;
+  }
+  const base64 = toBase64(new TextEncoder().encode(`[${json}]`));
   const body = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   return `pw1.${body}.${checksumOf(body)}`;
 }

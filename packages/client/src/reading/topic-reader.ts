@@ -24,6 +24,7 @@ export class TopicReader implements Reader<unknown> {
   /** Set under `explore`, once the application has this object. */
   observer: ReceiverObserver | undefined;
   readonly #consumer: SubscriptionConsumer;
+  readonly #knownStarts = new WeakMap<object, string>();
 
   constructor(topic: string, consumer: SubscriptionConsumer) {
     this.topic = topic;
@@ -36,7 +37,7 @@ export class TopicReader implements Reader<unknown> {
   }
 
   get position(): string {
-    return formatPosition(this.topic, this.#consumer.positions);
+    return formatPosition(this.topic, this.#consumer.positions, this.#knownStarts);
   }
 
   /** Returns the current `position` as a function, because its text takes time. */

@@ -50,6 +50,8 @@ export class ReadingPlace {
   readonly #durable: boolean;
   #start: StartPosition | undefined;
   #lastTaken: ReceivedMessage | undefined;
+  /** The last result of `current`. It stays the same object until the reader moves, so that its text can be kept. */
+  #afterTaken: StartPosition | undefined;
   /** The first message that the application has returned since it last received one. */
   #returned: ReceivedMessage | undefined;
   /** The last entry that has arrived, with or without a message for the application. */
@@ -72,7 +74,11 @@ export class ReadingPlace {
     const compacted = this.#returned === undefined ? this.#compacted : undefined;
     if (next && compacted && compareEntries(next, compacted.last) === 0 && next.batchIndex >= compacted.last.batchIndex)
       return compacted.after;
-    return next === undefined ? (this.#start ?? AT_EARLIEST) : positionAt(next.messageId, this.#returned !== undefined);
+    if (next === undefined) return this.#start ?? AT_EARLIEST;
+    if (this.#returned !== undefined) return positionAt(next.messageId, true);
+    if (this.#afterTaken?.kind !== "id" || this.#afterTaken.id !== next.messageId)
+      this.#afterTaken = positionAt(next.messageId, false);
+    return this.#afterTaken;
   }
 
   /** Records a message that the application has received. */
