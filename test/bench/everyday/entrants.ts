@@ -10,7 +10,7 @@ import { OrderEvent } from "./events.ts";
 import { type Installation, pageScripts } from "./installation.ts";
 import type { Entrant, Side } from "./measure.ts";
 import { orders } from "./orders.ts";
-import { ROWS, type Row, type RowName, WINDOW } from "./rows.ts";
+import { PEERS, ROWS, type Row, type RowName, TRANSACTION_MESSAGES, WINDOW } from "./rows.ts";
 import { newestNode, type Runner, startPage, startProgram } from "./runners.ts";
 import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment } from "./workload.ts";
@@ -94,30 +94,33 @@ function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant
 /** Java compiles its code slowly, in the client and in the broker. */
 const WARM_UP_ROUNDS = { Java: 10, Go: 1 };
 
-/** Returns how to run the typed service with the official Java or Go client, or `undefined` if it cannot run. */
-function peerOf(name: "Java" | "Go", { side, installation, server }: Stage, { go }: Tools): Entrant | undefined {
-  const program = name === "Java" ? javaCommand("Everyday.java", "broker") : go && [go];
+/** Returns how to run a program of the official Java or Go client, or `undefined` if it cannot run. */
+function peerOf(name: keyof typeof PEERS, { side, installation, server }: Stage, { go }: Tools): Entrant | undefined {
+  const row: Row = PEERS[name];
+  const language = name === "Go" ? "Go" : "Java";
+  const program = language === "Java" ? javaCommand("Everyday.java", "broker") : go && [go];
   if (!program || side === "baseline") return undefined;
   const ordersFile = join(installation.folder, "orders.json");
   writeFileSync(ordersFile, JSON.stringify(orders));
+  const sizes = row.way === "transactions" ? [WINDOW, TRANSACTION_MESSAGES] : [WINDOW];
   const start = async (): Promise<Runner> =>
-    startProgram(name, [...program, server.serviceUrl, ordersFile, `${WINDOW}`]);
+    startProgram(name, [...program, server.serviceUrl, ordersFile, ...sizes.map(String)]);
   return {
     name,
     side: "peer",
-    row: ROWS["typed service"],
+    row,
     server,
     start,
-    warmUpRounds: WARM_UP_ROUNDS[name],
-    compilesSlowly: name === "Java",
+    warmUpRounds: WARM_UP_ROUNDS[language],
+    compilesSlowly: language === "Java",
   };
 }
+
+const isPeer = (name: RowName): name is keyof typeof PEERS => name in PEERS;
 
 /** Returns the rows that can run, each followed by its baseline. */
 export function entrantsOf(names: readonly RowName[], stages: readonly Stage[], tools: Tools): Entrant[] {
   return names.flatMap((name) =>
-    stages.flatMap(
-      (stage) => (name === "Java" || name === "Go" ? peerOf(name, stage, tools) : entrantOf(name, stage, tools)) ?? [],
-    ),
+    stages.flatMap((stage) => (isPeer(name) ? peerOf(name, stage, tools) : entrantOf(name, stage, tools)) ?? []),
   );
 }

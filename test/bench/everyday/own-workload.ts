@@ -7,6 +7,7 @@ import type {
   RunOptions,
   Schema,
 } from "@pulsewire/client";
+import { defineTopic } from "@pulsewire/client";
 import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
 import { lastValueFrom, map, range, take } from "rxjs";
 import {
@@ -18,8 +19,10 @@ import {
   orderBytes,
   type Values,
 } from "./orders.ts";
-import { type Row, WINDOW } from "./rows.ts";
+import { type Row, TRANSACTION_MESSAGES, WINDOW } from "./rows.ts";
 import { defined, type Workload } from "./workload.ts";
+
+const RESULTS = defineTopic("everyday-results");
 
 /** Returns a row's program for our own API. */
 export function ownWorkload<T extends Pick<Order, "id" | "customer">>(
@@ -83,6 +86,22 @@ export function ownWorkload<T extends Pick<Order, "id" | "customer">>(
             defined<RunOptions<T>>({ concurrency: row.concurrency, signal: stop.signal, onError: () => "stop" }),
           );
           if (left > 0) throw new Error(`the handler stopped with ${left} messages left`);
+        } else if (row.way === "transactions") {
+          const stop = new AbortController();
+          await consumer.runBatches(
+            async (messages, { transaction }) => {
+              await Promise.all(
+                messages.map((message) => {
+                  use(message);
+                  return client.send(RESULTS, message.value.id, { transaction });
+                }),
+              );
+              left -= messages.length;
+              if (left === 0) stop.abort();
+            },
+            { maxMessages: TRANSACTION_MESSAGES, transaction: true, signal: stop.signal, onError: () => "stop" },
+          );
+          if (left !== 0) throw new Error(`the handler stopped with ${left} messages left`);
         } else {
           while (left-- > 0) {
             const message = await consumer.receive();

@@ -31,6 +31,7 @@ export const RATIOS: readonly Ratio[] = [
   { row: "newest Node, typed service", to: ["Java", "Go"], measure: BOTH, required: false, target: 1 },
   { row: "Java's work", to: ["Java"], measure: BOTH, required: false, target: 1 },
   { row: "newest Node, Java's work", to: ["Java"], measure: BOTH, required: false, target: 1 },
+  { row: "transactions", to: ["Java, transactions"], measure: "receive", required: false, target: 0.5 },
   { row: "jsonSchema(zod)", to: ["JSON and zod by hand"], measure: BOTH, required: 1.3, target: 1.3 },
   { row: "jsonSchema(zod)", to: ["JSON and zod by hand"], measure: "send", required: 1.3, target: 1.3 },
   { row: "jsonSchema(transforms)", to: ["transforms by hand"], measure: "send", required: 1.7, target: 1.7 },

@@ -31,7 +31,7 @@ function ratioOf(all: readonly Series[], { row, to, measure }: Ratio, side: Side
 function ratios(all: readonly Series[]): Figure[] {
   const judged = (ratio: Ratio, otherSide: Side, section: string): Figure[] => {
     const { required, target } = ratio;
-    const isAgainstJvm = ratio.to.includes("Java");
+    const isAgainstJvm = ratio.to.some((name) => name.startsWith("Java"));
     return ratioOf(all, ratio, "now", otherSide).map((figure) => ({
       ...figure,
       section,

@@ -14,8 +14,11 @@ export interface Row {
   readonly transforms?: true;
   /** The validator of the orders masks the customer. */
   readonly mask?: true;
-  /** Default: loops of `send`, and one of `receive` and `acknowledge`. */
-  readonly way?: "run" | "rxjs";
+  /**
+   * With `transactions`, a worker reads batches, sends a result for each message, and commits both together. Default: loops
+   * of `send`, and one of `receive` and `acknowledge`.
+   */
+  readonly way?: "run" | "rxjs" | "transactions";
   readonly type?: "Shared" | "Key_Shared";
   readonly concurrency?: number;
   readonly keyBatches?: true;
@@ -29,6 +32,9 @@ export interface Row {
 }
 
 export const WINDOW = 900;
+
+/** The most messages that one transaction acknowledges. */
+export const TRANSACTION_MESSAGES = 500;
 
 /** Returns the number of a row's messages in a round. */
 export function countOf({ share = 1 }: Row, messages: number): number {
@@ -73,6 +79,7 @@ export const ROWS = {
   "typed service": TYPED_SERVICE,
   "Java's work": JAVAS_WORK,
   "official, typed service by hand": { ...SERVICE, api: "official", value: "hand-zod" },
+  transactions: { value: "unchecked", type: "Shared", way: "transactions" },
   "await each send": ONE_AT_A_TIME,
   "official, await each send": { ...ONE_AT_A_TIME, api: "official" },
   compat: { api: "compat" },
@@ -87,5 +94,12 @@ export const ROWS = {
   "Chromium, typed service": { ...TYPED_SERVICE, platform: "Chromium", transport: "WebSocket" },
 } as const satisfies Record<string, Row>;
 
+/** The programs of the official Java and Go clients, with the rows whose work they do. */
+export const PEERS = {
+  Java: ROWS["typed service"],
+  "Java, transactions": ROWS.transactions,
+  Go: ROWS["typed service"],
+} as const satisfies Record<string, Row>;
+
 /** The rows of both suites. */
-export type RowName = keyof typeof ROWS | "Java" | "Go";
+export type RowName = keyof typeof ROWS | keyof typeof PEERS;

@@ -2,23 +2,29 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pulsar.client.api.BatchReceivePolicy;
 import org.apache.pulsar.client.api.BatcherBuilder;
 import org.apache.pulsar.client.api.CompressionType;
 import org.apache.pulsar.client.api.Consumer;
+import org.apache.pulsar.client.api.ConsumerBuilder;
 import org.apache.pulsar.client.api.Message;
+import org.apache.pulsar.client.api.Messages;
 import org.apache.pulsar.client.api.Producer;
 import org.apache.pulsar.client.api.PulsarClient;
 import org.apache.pulsar.client.api.Schema;
 import org.apache.pulsar.client.api.SubscriptionType;
+import org.apache.pulsar.client.api.transaction.Transaction;
 
 /**
  * The typed service with the official Java client. Its arguments are `URL ORDERS_FILE SENDS_IN_FLIGHT`, and
- * `everyday/workload.ts` describes its input and its output.
+ * `everyday/workload.ts` describes its input and its output. With a further argument, a worker processes up to that many
+ * messages in each transaction.
  */
 public class Everyday {
     public static class Item {
@@ -41,7 +47,10 @@ public class Everyday {
     public static void main(String[] args) throws Exception {
         Order[] orders = new ObjectMapper().readValue(new File(args[1]), Order[].class);
         BufferedReader steps = new BufferedReader(new InputStreamReader(System.in));
-        try (PulsarClient client = PulsarClient.builder().serviceUrl(args[0]).build()) {
+        boolean hasTransactions = args.length > 3;
+        SubscriptionType type = hasTransactions ? SubscriptionType.Shared : SubscriptionType.Key_Shared;
+        try (PulsarClient client = PulsarClient.builder().serviceUrl(args[0]).enableTransaction(hasTransactions).build()) {
+            Producer<byte[]> results = hasTransactions ? client.newProducer().topic("everyday-results").create() : null;
             Producer<Order> producer = null;
             String topic = null;
             int count = 0;
@@ -52,15 +61,19 @@ public class Everyday {
                     case "open" -> {
                         topic = step[1];
                         count = Integer.parseInt(step[2]);
-                        subscribe(client, topic).close();
-                        producer = client.newProducer(SCHEMA).topic(topic).compressionType(CompressionType.LZ4)
+                        consumer(client, topic, type).subscribe().close();
+                        producer = client.newProducer(SCHEMA).topic(topic)
+                                .compressionType(hasTransactions ? CompressionType.NONE : CompressionType.LZ4)
                                 // By default, Java leaves entries of up to 4 KiB uncompressed.
                                 .compressionMinMsgBodySize(0)
-                                .batcherBuilder(BatcherBuilder.KEY_BASED)
+                                .batcherBuilder(hasTransactions ? BatcherBuilder.DEFAULT : BatcherBuilder.KEY_BASED)
                                 .batchingMaxPublishDelay(1, TimeUnit.MILLISECONDS).create();
                     }
                     case "send" -> send(producer, orders, count, Integer.parseInt(args[2]));
-                    case "receive" -> receive(client, topic, count);
+                    case "receive" -> {
+                        if (hasTransactions) process(client, consumer(client, topic, type), results, count, Integer.parseInt(args[3]));
+                        else receive(consumer(client, topic, type), count);
+                    }
                     case "close" -> producer.close();
                     default -> throw new IllegalArgumentException("unknown step: " + line);
                 }
@@ -69,9 +82,8 @@ public class Everyday {
         }
     }
 
-    static Consumer<Order> subscribe(PulsarClient client, String topic) throws Exception {
-        return client.newConsumer(SCHEMA).topic(topic).subscriptionName("s")
-                .subscriptionType(SubscriptionType.Key_Shared).subscribe();
+    static ConsumerBuilder<Order> consumer(PulsarClient client, String topic, SubscriptionType type) {
+        return client.newConsumer(SCHEMA).topic(topic).subscriptionName("s").subscriptionType(type);
     }
 
     static void send(Producer<Order> producer, Order[] orders, int count, int window) throws Exception {
@@ -91,14 +103,39 @@ public class Everyday {
         if (failure.get() != null) throw new IllegalStateException("a send failed", failure.get());
     }
 
-    static void receive(PulsarClient client, String topic, int count) throws Exception {
-        try (Consumer<Order> consumer = subscribe(client, topic)) {
+    static Order checked(Message<Order> message) {
+        Order order = message.getValue();
+        if (order.items.size() != 6 || !"order.placed".equals(message.getProperty("type"))) {
+            throw new IllegalStateException("a message has changed");
+        }
+        return order;
+    }
+
+    static void receive(ConsumerBuilder<Order> builder, int count) throws Exception {
+        try (Consumer<Order> consumer = builder.subscribe()) {
             for (int n = 0; n < count; n++) {
                 Message<Order> message = consumer.receive();
-                if (message.getValue().items.size() != 6 || !"order.placed".equals(message.getProperty("type"))) {
-                    throw new IllegalStateException("a message has changed");
-                }
+                checked(message);
                 consumer.acknowledgeAsync(message);
+            }
+        }
+    }
+
+    static void process(PulsarClient client, ConsumerBuilder<Order> builder, Producer<byte[]> results, int count, int size)
+            throws Exception {
+        BatchReceivePolicy policy = BatchReceivePolicy.builder().maxNumMessages(size).timeout(100, TimeUnit.MILLISECONDS).build();
+        try (Consumer<Order> consumer = builder.batchReceivePolicy(policy).subscribe()) {
+            for (int left = count; left > 0; ) {
+                Messages<Order> messages = consumer.batchReceive();
+                if (messages.size() == 0) continue;
+                Transaction transaction = client.newTransaction().build().get();
+                for (Message<Order> message : messages) {
+                    results.newMessage(transaction).value(checked(message).id.getBytes(StandardCharsets.UTF_8)).sendAsync();
+                }
+                consumer.acknowledgeAsync(messages, transaction);
+                // The commit awaits the sends and the acknowledgements, and fails if one of them has failed.
+                transaction.commit().get();
+                left -= messages.size();
             }
         }
     }

@@ -21,6 +21,7 @@ const REAL_ROWS: readonly RowName[] = [
   "newest Node, typed service",
   "Go",
 ];
+const TRANSACTION_ROWS: readonly RowName[] = ["transactions", "Java, transactions"];
 /** In KB. */
 const PAGE_TARGETS: readonly [PageName, number?][] = [
   ["watch$", 90],
@@ -84,16 +85,25 @@ const GO_BATCHES = "The Go client allocates a new LZ4 table of 512 KiB for each 
 async function onRealBroker(context: Context): Promise<Findings> {
   const missing = realMissing();
   if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
-  const names = chosen(REAL_ROWS, context);
+  const names = chosen([...REAL_ROWS, ...TRANSACTION_ROWS], context);
   const remarks: string[] = [];
   const tools = await prepareTools(names, remarks);
-  let broker: Promise<BenchServer> | undefined;
-  // This is Pulsar's default. With transactions, the broker sometimes needs 30 s to deliver from a new topic.
-  const sharedBroker = (): Promise<BenchServer> => (broker ??= startReal(["transactionCoordinatorEnabled=false"]));
-  return withStages(context, sharedBroker, async (stages) => {
-    const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), REAL_PLAN, context);
-    return { figures, notes: [...notes, VALIDATION, GO_BATCHES, ...remarks] };
-  });
+  const all: Findings[] = [];
+  for (const rows of [REAL_ROWS, TRANSACTION_ROWS]) {
+    const wanted = rows.filter((name) => names.includes(name));
+    if (wanted.length === 0) continue;
+    // Transactions are off by default. With them, the broker sometimes needs 30 s to deliver from a new topic.
+    const setting = `transactionCoordinatorEnabled=${rows === TRANSACTION_ROWS}`;
+    let broker: Promise<BenchServer> | undefined;
+    const sharedBroker = (): Promise<BenchServer> => (broker ??= startReal([setting]));
+    all.push(
+      await withStages(context, sharedBroker, (stages) =>
+        findingsOf(entrantsOf(wanted, stages, tools), REAL_PLAN, context),
+      ),
+    );
+  }
+  const notes = new Set(all.flatMap((findings) => findings.notes));
+  return { figures: all.flatMap(({ figures }) => figures), notes: [...notes, VALIDATION, GO_BATCHES, ...remarks] };
 }
 
 export const everyday: Suite = {
