@@ -79,7 +79,7 @@ export const ROWS = {
   "typed service": TYPED_SERVICE,
   "Java's work": JAVAS_WORK,
   "official, typed service by hand": { ...SERVICE, api: "official", value: "hand-zod" },
-  transactions: { value: "unchecked", type: "Shared", way: "transactions" },
+  transactions: { ...JAVAS_WORK, way: "transactions" },
   "await each send": ONE_AT_A_TIME,
   "official, await each send": { ...ONE_AT_A_TIME, api: "official" },
   compat: { api: "compat" },

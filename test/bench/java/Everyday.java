@@ -48,7 +48,6 @@ public class Everyday {
         Order[] orders = new ObjectMapper().readValue(new File(args[1]), Order[].class);
         BufferedReader steps = new BufferedReader(new InputStreamReader(System.in));
         boolean hasTransactions = args.length > 3;
-        SubscriptionType type = hasTransactions ? SubscriptionType.Shared : SubscriptionType.Key_Shared;
         try (PulsarClient client = PulsarClient.builder().serviceUrl(args[0]).enableTransaction(hasTransactions).build()) {
             Producer<byte[]> results = hasTransactions ? client.newProducer().topic("everyday-results").create() : null;
             Producer<Order> producer = null;
@@ -61,18 +60,17 @@ public class Everyday {
                     case "open" -> {
                         topic = step[1];
                         count = Integer.parseInt(step[2]);
-                        consumer(client, topic, type).subscribe().close();
-                        producer = client.newProducer(SCHEMA).topic(topic)
-                                .compressionType(hasTransactions ? CompressionType.NONE : CompressionType.LZ4)
+                        consumer(client, topic).subscribe().close();
+                        producer = client.newProducer(SCHEMA).topic(topic).compressionType(CompressionType.LZ4)
                                 // By default, Java leaves entries of up to 4 KiB uncompressed.
                                 .compressionMinMsgBodySize(0)
-                                .batcherBuilder(hasTransactions ? BatcherBuilder.DEFAULT : BatcherBuilder.KEY_BASED)
+                                .batcherBuilder(BatcherBuilder.KEY_BASED)
                                 .batchingMaxPublishDelay(1, TimeUnit.MILLISECONDS).create();
                     }
                     case "send" -> send(producer, orders, count, Integer.parseInt(args[2]));
                     case "receive" -> {
-                        if (hasTransactions) process(client, consumer(client, topic, type), results, count, Integer.parseInt(args[3]));
-                        else receive(consumer(client, topic, type), count);
+                        if (hasTransactions) process(client, consumer(client, topic), results, count, Integer.parseInt(args[3]));
+                        else receive(consumer(client, topic), count);
                     }
                     case "close" -> producer.close();
                     default -> throw new IllegalArgumentException("unknown step: " + line);
@@ -82,8 +80,8 @@ public class Everyday {
         }
     }
 
-    static ConsumerBuilder<Order> consumer(PulsarClient client, String topic, SubscriptionType type) {
-        return client.newConsumer(SCHEMA).topic(topic).subscriptionName("s").subscriptionType(type);
+    static ConsumerBuilder<Order> consumer(PulsarClient client, String topic) {
+        return client.newConsumer(SCHEMA).topic(topic).subscriptionName("s").subscriptionType(SubscriptionType.Key_Shared);
     }
 
     static void send(Producer<Order> producer, Order[] orders, int count, int window) throws Exception {

@@ -128,8 +128,9 @@ export const TRANSACTIONS: readonly Case[] = [
     async run({ client, topic }) {
       const t = topic("txn-batch-conflict");
       const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
-      await sendAll(await client.createProducer({ topic: t, batchingMaxPublishDelayMs: 500 }), numbers(0, 70));
-      const messages = await take(consumer, 70, { ack: false });
+      const producer = await client.createProducer({ topic: t, batchingMaxPublishDelayMs: 500 });
+      for (const batch of [numbers(0, 70), ["alone"], ["a", "b"]]) await sendAll(producer, batch);
+      const messages = await take(consumer, 73, { ack: false });
       equal(messages[0]?.messageId.batchSize, 70, "the size of the batch");
       const failures = async (transaction, some) => {
         const results = await Promise.allSettled(some.map((message) => consumer.acknowledge(message, { transaction })));
@@ -152,7 +153,7 @@ export const TRANSACTIONS: readonly Case[] = [
       equal(await failures(last, others), [], "failures among the other messages");
       await last.commit();
       await consumer.close();
-      await (await client.createProducer({ topic: t })).send("next");
+      await producer.send("next");
       const again = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
       equal(texts(await take(again, 1)), ["next"], "the next message");
     },

@@ -74,38 +74,45 @@ describe("an acknowledgement in a transaction", () => {
     expect(acks(f)).toEqual([sent, ["cumulative", "1"]]);
   });
 
-  it("shares a request with those of the same batch and transaction, but never covers a whole batch", async () => {
+  it("shares a request with the others of its transaction, which never has a whole batch or a message twice", async () => {
+    const f = await coordinated({ type: "Shared" });
+    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
+    f.broker.deliver({ entryId: 2, texts: ["e"] });
+    const messages = await take(f.consumer, 9);
+    const [one, two] = [await f.client.newTransaction(), await f.client.newTransaction()];
+    await f.consumer.acknowledge(messages[7], { transaction: two });
+    const acknowledge = (i) => f.consumer.acknowledge(messages[i], { transaction: i === 5 ? two : one });
+    await Promise.all([0, 1, 2, 3, 4, 5, 6, 8, 4, 8].map(acknowledge));
+    const sent = acks(f).map(([, ...ids], i) => `${ids} in ${f.broker.of(CommandType.ACK)[i].txnidLeastBits}`);
+    expect(sent).toEqual(["1/7 in 1", "1/13 in 1", "0/8,1/10,2 in 0", "0/7,1/14,2 in 0"]);
+  });
+
+  it("has at most 1,000 entries in a request", async () => {
+    const f = await coordinated({ type: "Shared", receiverQueueSize: 2000 });
+    for (let entryId = 0; entryId < 1003; entryId++) f.broker.deliver({ entryId, texts: ["a"] });
+    const messages = await take(f.consumer, 1003);
+    const transaction = await f.client.newTransaction();
+    await Promise.all(messages.map((message) => f.consumer.acknowledge(message, { transaction })));
+    expect(f.broker.of(CommandType.ACK).map(({ messageId }) => messageId.length)).toEqual([1000, 3]);
+  });
+
+  it.each([
+    [ServerError.TransactionConflict, [0, 1, 2], ["resolved", "TransactionConflict", "resolved"], 4],
+    [ServerError.TransactionConflict, [1, 4], ["TransactionConflict", "resolved"], 3],
+    [ServerError.TransactionConflict, [1], ["TransactionConflict"], 1],
+    [ServerError.NotAllowedError, [0, 1, 4], Array(3).fill("NotAllowedError"), 1],
+  ])("is repeated alone only if its request has had a conflict (%#)", async (error, indexes, outcomes, requests) => {
     const f = await coordinated({ type: "Shared" });
     for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
     const messages = await take(f.consumer, 8);
-    const [one, two] = [await f.client.newTransaction(), await f.client.newTransaction()];
-    await f.consumer.acknowledge(messages[7], { transaction: two });
-    const wanted = [one, one, one, one, one, two, one];
-    await Promise.all(wanted.map((transaction, i) => f.consumer.acknowledge(messages[i], { transaction })));
-    const sent = acks(f).map(([, id], i) => `${id} in ${f.broker.of(CommandType.ACK)[i].txnidLeastBits}`);
-    expect(sent.sort()).toEqual(["0/7 in 0", "0/8 in 0", "1/10 in 0", "1/13 in 1", "1/7 in 1"]);
-  });
-
-  it("fails alone if its message conflicts, and with the rest of its batch after another error", async () => {
-    const f = await coordinated({ type: "Shared" });
-    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
-    const [a, b, c, , e, g] = await take(f.consumer, 8);
     f.broker.on(CommandType.ACK, ({ requestId, consumerId, messageId: [{ entryId, ackSet }] }, connection) => {
-      if (entryId === 0 && (ackSet[0].low & 0b10) !== 0) return false;
-      const error = entryId === 0 ? ServerError.TransactionConflict : ServerError.NotAllowedError;
+      if (entryId !== 0 || (ackSet[0].low & 0b10) !== 0) return false;
       connection.send({ type: CommandType.ACK_RESPONSE, body: { requestId, consumerId, error, message: "no" } });
       return true;
     });
     const transaction = await f.client.newTransaction();
-    const results = [a, b, c, e, g].map((message) => outcome(f.consumer.acknowledge(message, { transaction })));
-    expect(await Promise.all(results)).toEqual([
-      "resolved",
-      "TransactionConflict",
-      "resolved",
-      "NotAllowedError",
-      "NotAllowedError",
-    ]);
-    expect(acks(f).filter(([, id]) => id.startsWith("1/"))).toHaveLength(1);
+    const results = indexes.map((i) => outcome(f.consumer.acknowledge(messages[i], { transaction })));
+    expect([await Promise.all(results), acks(f).length]).toEqual([outcomes, requests]);
   });
 
   it("stays with the first transaction if a second one conflicts with it", async () => {

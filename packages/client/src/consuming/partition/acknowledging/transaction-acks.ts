@@ -5,65 +5,89 @@ import { AckSet } from "../entries/ack-set.ts";
 import type { AckPlace } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 
-/** The messages of one batch that one request acknowledges. */
-interface Group {
+/** Keeps a request far below the largest frame. */
+const ENTRIES_MAX = 1000;
+
+/** The messages of one entry that a request acknowledges. */
+interface Part {
+  readonly place: AckPlace;
   readonly indexes: Set<number>;
+}
+
+/** The messages that one request acknowledges. */
+interface Group {
+  readonly id: TransactionId;
+  /** By `ledgerId:entryId`. */
+  readonly parts: Map<string, Part>;
   readonly sent: Promise<void>;
 }
 
 /**
- * Sends the acknowledgements of transactions. The messages of a batch that are acknowledged at once share a request,
- * because the broker writes a record to its log for each request.
+ * Sends the acknowledgements of transactions. Messages that are acknowledged at once share a request, because the broker
+ * writes a record to its log for each request.
  */
 export class TransactionAcks {
   readonly #wire: Pick<ConsumerWire, "acknowledgeIn">;
-  /** The groups that are not sent yet, by transaction and entry. */
-  readonly #groups = new Map<string, Group>();
+  readonly #unsent = new Set<Group>();
 
   constructor(wire: Pick<ConsumerWire, "acknowledgeIn">) {
     this.#wire = wire;
   }
 
   /** Rejects with the broker's error. A `TransactionConflict` always concerns this very message. */
-  async send(id: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
-    const { ledgerId, entryId, batchIndex, batchSize, chunks } = place;
-    // Acknowledge each chunk of a chunked message. A cumulative acknowledgement already includes the earlier chunks.
-    if (!cumulative && chunks !== undefined) {
-      const entries = chunks.map((chunk) => ({ ledgerId: chunk.ledgerId, entryId: chunk.entryId }));
+  send(id: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
+    const { batchIndex, chunks } = place;
+    // A cumulative acknowledgement also includes the earlier chunks of a message.
+    if (cumulative) return this.#wire.acknowledgeIn(id, [idOf(place, Array(batchIndex + 1).keys())], true);
+    if (chunks !== undefined) {
+      const entries = chunks.map(({ ledgerId, entryId }) => ({ ledgerId, entryId }));
       return this.#wire.acknowledgeIn(id, entries, false);
     }
-    if (batchIndex < 0 || batchSize === 0) return this.#wire.acknowledgeIn(id, [{ ledgerId, entryId }], cumulative);
-    if (cumulative) return this.#wire.acknowledgeIn(id, [idOf(place, Array(batchIndex + 1).keys())], true);
-    const { indexes, sent } = this.#join(id, place);
-    try {
-      await sent;
-    } catch (error) {
-      if (indexes.size === 1 || toPulsarError(error).code !== "TransactionConflict") throw error;
-      await this.#wire.acknowledgeIn(id, [idOf(place, [batchIndex])], false);
-    }
+    const key = `${place.ledgerId}:${place.entryId}`;
+    const { parts, sent } = this.#groupFor(id, key, place);
+    const part = parts.get(key) ?? { place, indexes: new Set() };
+    parts.set(key, part);
+    part.indexes.add(batchIndex);
+    return sent.catch((error: unknown) => {
+      const isAlone = parts.size === 1 && part.indexes.size === 1;
+      if (isAlone || toPulsarError(error).code !== "TransactionConflict") throw error;
+      return this.#wire.acknowledgeIn(id, [idOf(place, [batchIndex])], false);
+    });
   }
 
-  #join(id: TransactionId, place: AckPlace): Group {
-    const key = `${id} ${place.ledgerId}:${place.entryId}`;
-    let group = this.#groups.get(key);
-    // A group never has the whole batch. For a whole entry, the broker does not check whether a part was acknowledged
-    // before, so two transactions could both commit that part.
-    if (group === undefined || group.indexes.has(place.batchIndex) || group.indexes.size === place.batchSize - 1) {
-      const indexes = new Set<number>();
-      const sent = Promise.resolve().then(() => {
-        this.#groups.delete(key);
-        return this.#wire.acknowledgeIn(id, [idOf(place, indexes)], false);
-      });
-      group = { indexes, sent };
-      this.#groups.set(key, group);
+  #groupFor(id: TransactionId, key: string, place: AckPlace): Group {
+    for (const group of this.#unsent) {
+      const part = group.parts.get(key);
+      if (group.id === id && (part === undefined ? group.parts.size < ENTRIES_MAX : canJoin(part, place))) return group;
     }
-    group.indexes.add(place.batchIndex);
+    const parts = new Map<string, Part>();
+    const sent = Promise.resolve().then(() => {
+      this.#unsent.delete(group);
+      const ids = [...parts.values()].map((part) => idOf(part.place, part.indexes));
+      return this.#wire.acknowledgeIn(id, ids, false);
+    });
+    const group: Group = { id, parts, sent };
+    this.#unsent.add(group);
     return group;
   }
 }
 
-/** Returns the id that acknowledges some messages of a batch. */
-function idOf({ ledgerId, entryId, batchSize }: AckPlace, indexes: Iterable<number>): MessageIdData {
+/**
+ * A request never has all messages of a batch. For a whole entry, the broker does not check whether a part was acknowledged
+ * before, so two transactions could both commit that part.
+ */
+function canJoin({ place: first, indexes }: Part, place: AckPlace): boolean {
+  return isInBatch(first) && isInBatch(place) && !indexes.has(place.batchIndex) && indexes.size + 1 < place.batchSize;
+}
+
+function isInBatch({ batchIndex, batchSize }: AckPlace): boolean {
+  return batchIndex >= 0 && batchSize > 0;
+}
+
+/** Returns the id that acknowledges an entry, or some messages of its batch. */
+function idOf(place: AckPlace, indexes: Iterable<number>): MessageIdData {
+  const { ledgerId, entryId, batchSize } = place;
+  if (!isInBatch(place)) return { ledgerId, entryId };
   const set = new AckSet(ledgerId, entryId, batchSize);
   for (const index of indexes) set.acknowledge(index);
   // Acknowledge the whole entry if this covers all messages of its batch.
