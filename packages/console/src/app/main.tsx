@@ -15,16 +15,8 @@ import { applyTheme } from "./theme.ts";
 applyTheme(settingOf("theme"));
 
 const root = createRootRoute({ component: Shell, notFoundComponent: NoPage });
-const routes = FEATURES.pages.map(({ path, Content }) =>
-  createRoute({
-    getParentRoute: () => root,
-    path,
-    component: () => (
-      <PageFrame>
-        <Content />
-      </PageFrame>
-    ),
-  }),
+const routes = FEATURES.pages.map((page) =>
+  createRoute({ getParentRoute: () => root, path: page.path, component: () => <PageFrame {...page} /> }),
 );
 const router = createRouter({
   routeTree: root.addChildren(routes),

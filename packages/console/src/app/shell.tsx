@@ -7,7 +7,8 @@ import { useLinkedNamespace } from "../topics/own-tenants.tsx";
 import { TopicTree } from "../topics/topic-tree.tsx";
 import { Select } from "../ui/fields.tsx";
 import { Loading, Notice } from "../ui/notice.tsx";
-import { useFeatures } from "../views/page.ts";
+import { useTitle } from "../ui/use-title.ts";
+import { type Page, useFeatures } from "../views/page.ts";
 import { useSetting } from "../views/settings.ts";
 import { ViewLink } from "../views/view-state.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
@@ -55,12 +56,20 @@ export function Shell(): ReactNode {
 }
 
 /** Surrounds the content of one route. A boundary around the outlet would catch the error of the page before. */
-export function PageFrame({ children }: { children: ReactNode }): ReactNode {
+export function PageFrame({ title, Content }: Page): ReactNode {
   return (
     <ErrorBoundary key={useLocation().pathname}>
-      <Suspense fallback={<Loading />}>{children}</Suspense>
+      <Suspense fallback={<Loading />}>
+        {title !== undefined && <Title text={title} />}
+        <Content />
+      </Suspense>
     </ErrorBoundary>
   );
+}
+
+function Title({ text }: { text: string }): ReactNode {
+  useTitle(text);
+  return null;
 }
 
 function Brand(): ReactNode {

@@ -8,7 +8,6 @@ import { type Column, DataTable } from "../ui/data-table.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { CheckField } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
-import { useTitle } from "../ui/use-title.ts";
 import { useViewState } from "../views/view-state.tsx";
 import { DiskUse } from "./disk-use.tsx";
 
@@ -17,7 +16,6 @@ const MARKED_MS = 15_000;
 
 /** The brokers and the bundles that they serve. */
 export function BrokersPage(): ReactNode {
-  useTitle("Brokers");
   return (
     <Loaded answer={useBundles()} what="The list of brokers">
       {(map) => <Brokers map={map} />}

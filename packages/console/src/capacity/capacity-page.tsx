@@ -1,12 +1,10 @@
 import { CALCULATIONS, type Calculation, CapacityError, formatResult, type Result } from "@pulsewire/capacity";
 import type { ReactNode } from "react";
 import { TextField } from "../ui/fields.tsx";
-import { useTitle } from "../ui/use-title.ts";
 import { useViewState } from "../views/view-state.tsx";
 
 /** Plans a cluster: traffic, recovery times, quorums and costs. Needs no data of the cluster. */
 export function CapacityPage(): ReactNode {
-  useTitle("Capacity");
   return (
     <>
       <header className="head">

@@ -17,11 +17,9 @@ import { SelectField } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
-import { useTitle } from "../ui/use-title.ts";
 
 /** Breaks parts of the cluster, to see how applications react. */
 export function FaultsPage(): ReactNode {
-  useTitle("Faults");
   const answer = useControl();
   return (
     <Loaded answer={answer} what="The list of faults">
@@ -38,15 +36,12 @@ export function FaultsPage(): ReactNode {
   );
 }
 
-const ADDITIONS: Readonly<Record<string, string>> = { addBroker: "/brokers", addBookie: "/bookies" };
-
 /** A fault as the control API accepts it. */
 interface FaultRequest {
   readonly type: string;
   readonly [field: string]: unknown;
 }
 
-/** Starts a fault, or adds a node. */
 type Start = (fault: FaultRequest) => Promise<void>;
 
 function Faults({ control, refetch }: { control: ControlState; refetch: () => unknown }): ReactNode {
@@ -57,13 +52,9 @@ function Faults({ control, refetch }: { control: ControlState; refetch: () => un
     await controlRequest(cluster, method, path, body);
     await Promise.all([test.refetch(), refetch()]);
   };
-  const start: Start = (fault) => {
-    const path = ADDITIONS[fault.type];
-    return change("POST", path ?? "/faults", path === undefined ? fault : {});
-  };
+  const start: Start = (fault) => change("POST", "/faults", fault);
   const source = test.data?.source;
   const answering = answeringBrokers(cluster, control);
-  const { brokers, bookies, faults } = control;
   return (
     <>
       <header className="head">
@@ -82,23 +73,9 @@ function Faults({ control, refetch }: { control: ControlState; refetch: () => un
           )}
         </p>
       )}
-      <Active faults={faults} end={(path) => change("DELETE", path)} />
-      <Nodes
-        title="Brokers"
-        names={brokers}
-        stopped={control.stoppedBrokers}
-        start={start}
-        actions={BROKER_ACTIONS}
-        field="broker"
-      />
-      <Nodes
-        title="Bookies"
-        names={bookies}
-        stopped={control.stoppedBookies}
-        start={start}
-        actions={BOOKIE_ACTIONS}
-        field="bookie"
-      />
+      <Active faults={control.faults} end={(path) => change("DELETE", path)} />
+      <Nodes kind="broker" control={control} start={start} add={() => change("POST", "/brokers", {})} />
+      <Nodes kind="bookie" control={control} start={start} add={() => change("POST", "/bookies", {})} />
       <section className="card" aria-label="Metadata">
         <header>
           <h2>Metadata store</h2>
@@ -152,43 +129,41 @@ function Active({ faults, end }: { faults: readonly ActiveFault[]; end: (path: s
 interface NodeAction {
   readonly title: string;
   readonly fault: FaultRequest;
-  /** Whether the action needs a running process, or a stopped one. Default: both. */
-  readonly needs?: "running" | "stopped";
 }
 
 const BROKER_ACTIONS: readonly NodeAction[] = [
-  { title: "Pause", fault: { type: "pauseBroker" }, needs: "running" },
-  { title: "Disconnect clients", fault: { type: "disconnectClients" }, needs: "running" },
-  { title: "Kill", fault: { type: "killBroker" }, needs: "running" },
+  { title: "Pause", fault: { type: "pauseBroker" } },
+  { title: "Disconnect clients", fault: { type: "disconnectClients" } },
+  { title: "Kill", fault: { type: "killBroker" } },
   { title: "Restart", fault: { type: "restartBroker" } },
 ];
 
 const BOOKIE_ACTIONS: readonly NodeAction[] = [
-  { title: "Pause", fault: { type: "pauseBookie" }, needs: "running" },
-  { title: "Slow by 500 ms", fault: { type: "slowBookie", delayMs: 500 }, needs: "running" },
-  { title: "Fill", fault: { type: "fillBookie" }, needs: "running" },
-  { title: "Kill", fault: { type: "killBookie" }, needs: "running" },
+  { title: "Pause", fault: { type: "pauseBookie" } },
+  { title: "Slow by 500 ms", fault: { type: "slowBookie", delayMs: 500 } },
+  { title: "Fill", fault: { type: "fillBookie" } },
+  { title: "Kill", fault: { type: "killBookie" } },
   { title: "Restart", fault: { type: "restartBookie" } },
 ];
 
 interface NodesProps {
-  title: string;
-  names: readonly string[];
-  stopped: readonly string[];
+  kind: "broker" | "bookie";
+  control: ControlState;
   start: Start;
-  actions: readonly NodeAction[];
-  field: "broker" | "bookie";
+  add: () => Promise<void>;
 }
 
-function Nodes({ title, names, stopped, start, actions, field }: NodesProps): ReactNode {
+function Nodes({ kind, control, start, add }: NodesProps): ReactNode {
+  const { title, names, stopped, actions } =
+    kind === "broker"
+      ? { title: "Brokers", names: control.brokers, stopped: control.stoppedBrokers, actions: BROKER_ACTIONS }
+      : { title: "Bookies", names: control.bookies, stopped: control.stoppedBookies, actions: BOOKIE_ACTIONS };
   return (
     <section className="card" aria-label={title}>
       <header>
         <h2>{title}</h2>
         <span className="space" />
-        <ActionButton action={() => start({ type: field === "broker" ? "addBroker" : "addBookie" })}>
-          Add {field}
-        </ActionButton>
+        <ActionButton action={add}>Add {kind}</ActionButton>
       </header>
       <ul className="rows">
         {names.map((name, index) => {
@@ -200,11 +175,11 @@ function Nodes({ title, names, stopped, start, actions, field }: NodesProps): Re
                 {isStopped && <span className="bad"> does not run</span>}
               </span>
               <span className="row">
-                {actions.map(({ title: action, fault, needs }) => (
+                {actions.map(({ title: action, fault }) => (
                   <ActionButton
                     key={action}
-                    isDisabled={needs === "running" && isStopped}
-                    action={() => start({ ...fault, [field]: index })}
+                    isDisabled={isStopped && action !== "Restart"}
+                    action={() => start({ ...fault, [kind]: index })}
                   >
                     {action}
                     <span className="hidden"> {name}</span>

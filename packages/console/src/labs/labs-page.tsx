@@ -6,7 +6,6 @@ import { useAnswer } from "../cluster/access/use-answer.ts";
 import { ActionButton } from "../ui/action-button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
-import { useTitle } from "../ui/use-title.ts";
 
 interface Lab {
   readonly name: string;
@@ -29,7 +28,6 @@ async function readLabs(cluster: Cluster): Promise<Lab[]> {
 
 /** Shows failures of a cluster step by step. Each lab runs on a cluster of its own. */
 export function LabsPage(): ReactNode {
-  useTitle("Labs");
   const answer = useAnswer(["labs"], readLabs);
   return (
     <>

@@ -5,7 +5,6 @@ import { controlRequest } from "../cluster/access/control.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
-import { useTitle } from "../ui/use-title.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 
 interface Pitfall {
@@ -34,7 +33,6 @@ async function readPitfalls(cluster: Cluster): Promise<Pitfall[] | null> {
 
 /** Lists what clients have done that works in a test and hurts in production. */
 export function PitfallsPage(): ReactNode {
-  useTitle("Pitfalls");
   const answer = useAnswer(["pitfalls"], readPitfalls, {
     everyMs: (found) => (found === null ? ABSENT_MS : REFRESH_MS),
   });

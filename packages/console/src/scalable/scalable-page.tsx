@@ -13,14 +13,12 @@ import { type Column, DataTable } from "../ui/data-table.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
-import { useTitle } from "../ui/use-title.ts";
 import { neighboursOf, segmentRows } from "./segment-rows.ts";
 
 const HASHES = 65_536;
 
 /** The scalable topics of Pulsar 5 with their segments. */
 export function ScalablePage(): ReactNode {
-  useTitle("Scalable topics");
   return (
     <>
       <header className="head">

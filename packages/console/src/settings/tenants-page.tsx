@@ -9,13 +9,11 @@ import { Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
 import { TextField, useField } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
-import { useTitle } from "../ui/use-title.ts";
 import { namespaceView, ViewLink } from "../views/view-state.tsx";
 import { DeleteGroupDialog } from "./delete-dialogs.tsx";
 
 /** All tenants with their namespaces. */
 export function TenantsPage(): ReactNode {
-  useTitle("Tenants");
   const answer = useTenants();
   const namespaces = useNamespaces().data;
   return (

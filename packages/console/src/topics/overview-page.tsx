@@ -9,7 +9,6 @@ import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { Select } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
-import { useTitle } from "../ui/use-title.ts";
 import { namespaceView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { DamageNotice } from "./damage-notice.tsx";
 import { NewTopicButton } from "./new-topic-button.tsx";
@@ -20,7 +19,6 @@ const ALL = ["", "All namespaces"] as const;
 
 /** All topics of the cluster with their rates. */
 export function OverviewPage(): ReactNode {
-  useTitle("Topics");
   const namespaces = useNamespaces();
   return (
     <Loaded answer={namespaces} what="The list of namespaces">

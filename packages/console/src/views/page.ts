@@ -15,7 +15,7 @@ type Content<P = object> = FunctionComponent<P> | LazyExoticComponent<ComponentT
 export interface Page {
   /** The path below `/console`, such as `/brokers`. */
   readonly path: string;
-  /** The title in the menu. Undefined for a page that other pages link to. */
+  /** The title in the menu and in the browser's tab. Undefined for a page that other pages link to. */
   readonly title?: string;
   /** Whether the page needs what only clusters of Pulsewire have: faults and time. Default false. */
   readonly needsControl?: boolean;

@@ -1,0 +1,23 @@
+import { ssrRenderAttrs, ssrRenderAttr } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const _imports_0 = "/assets/metadata-degraded.BSZfs7R5.svg";
+const __pageData = JSON.parse('{"title":"Metadata store degraded","description":"","frontmatter":{},"headers":[],"relativePath":"labs/metadata-degraded.md","filePath":"labs/metadata-degraded.md"}');
+const _sfc_main = { name: "labs/metadata-degraded.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><h1 id="metadata-store-degraded" tabindex="-1">Metadata store degraded <a class="header-anchor" href="#metadata-store-degraded" aria-label="Permalink to &quot;Metadata store degraded&quot;">​</a></h1><p>Brokers need the metadata store (ZooKeeper, etcd or Oxia) to create ledgers and to acquire topics, but not to send and receive messages. A failure of the store can therefore stay unnoticed until a broker fails too.</p><div class="language-sh vp-adaptive-theme"><button title="Copy Code" class="copy"></button><span class="lang">sh</span><pre class="shiki shiki-themes github-light github-dark vp-code" tabindex="0"><code><span class="line"><span style="--shiki-light:#6F42C1;--shiki-dark:#B392F0;">npx</span><span style="--shiki-light:#005CC5;--shiki-dark:#79B8FF;"> --no-install</span><span style="--shiki-light:#032F62;--shiki-dark:#9ECBFF;"> pulsewire</span><span style="--shiki-light:#032F62;--shiki-dark:#9ECBFF;"> lab</span><span style="--shiki-light:#032F62;--shiki-dark:#9ECBFF;"> metadata-degraded</span></span></code></pre></div><h2 id="what-happens" tabindex="-1">What happens <a class="header-anchor" href="#what-happens" aria-label="Permalink to &quot;What happens&quot;">​</a></h2><ol><li>A topic continues in a new ledger after every 100 messages.</li><li>Each request to the metadata store takes a second. Producers do not notice.</li><li>The metadata store is unavailable. Producers still do not notice, because the topic stays in its ledger. New topics cannot be created.</li><li>A broker crashes. No other broker can take over its topics, so they are unavailable.</li><li>The metadata store returns. The topics get an owner, waiting messages are stored, and new ledgers are created.</li></ol><h2 id="signature" tabindex="-1">Signature <a class="header-anchor" href="#signature" aria-label="Permalink to &quot;Signature&quot;">​</a></h2><ul><li>The latency of <code>pulsar_<wbr>metadata_<wbr>store_<wbr>ops_<wbr>latency_<wbr>ms</code> rises, and then requests fail.</li><li><code>pulsar_<wbr>in_<wbr>messages_<wbr>total</code> grows as usual.</li><li>Brokers log errors when they create ledgers, and topics stay in the state of loading.</li></ul><p><img${ssrRenderAttr("src", _imports_0)} alt="Metrics during the lab metadata-degraded"></p><p>The lab prints the cluster&#39;s <a href="/guides/monitoring#the-log">log</a>. These lines mark the failure:</p><div class="language-text vp-adaptive-theme"><button title="Copy Code" class="copy"></button><span class="lang">text</span><pre class="shiki shiki-themes github-light github-dark vp-code" tabindex="0"><code><span class="line"><span>WARN  The metadata store is slow. Broker broker-0 waited more than 400 ms for an answer.</span></span>
+<span class="line"><span>INFO  Ended after 61 s: The metadata store is slow.</span></span>
+<span class="line"><span>WARN  The metadata store is unavailable. Broker broker-0 cannot load topics, create ledgers or take over bundles.</span></span>
+<span class="line"><span>INFO  Ended after 150 s: The metadata store is unavailable.</span></span></code></pre></div><h2 id="in-production" tabindex="-1">In production <a class="header-anchor" href="#in-production" aria-label="Permalink to &quot;In production&quot;">​</a></h2><ul><li><strong>Do not restart brokers</strong> while the metadata store is degraded. Their topics would stay unavailable.</li><li>Give the metadata store its own fast disk, and alert on its latency.</li><li>Plan for the writes after the loss of a broker, three for each of its topics: <a href="/guides/capacity"><code>pulsewire capacity broker-loss</code></a>.</li><li>Limit how many bundles the load manager moves at once.</li></ul></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("labs/metadata-degraded.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const metadataDegraded = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  metadataDegraded as default
+};

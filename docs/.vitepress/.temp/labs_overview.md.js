@@ -1,0 +1,25 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Failures to try","description":"","frontmatter":{},"headers":[],"relativePath":"labs/overview.md","filePath":"labs/overview.md"}');
+const _sfc_main = { name: "labs/overview.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><h1 id="failures-to-try" tabindex="-1">Failures to try <a class="header-anchor" href="#failures-to-try" aria-label="Permalink to &quot;Failures to try&quot;">​</a></h1><p>A lab shows how a Pulsar cluster fails, before production does. Each lab starts a cluster of its own in virtual time, lets it fail step by step, checks the outcome, and prints the metrics that an operator would see. This takes a few seconds:</p><div class="language-sh vp-adaptive-theme"><button title="Copy Code" class="copy"></button><span class="lang">sh</span><pre class="shiki shiki-themes github-light github-dark vp-code" tabindex="0"><code><span class="line"><span style="--shiki-light:#6F42C1;--shiki-dark:#B392F0;">npx</span><span style="--shiki-light:#005CC5;--shiki-dark:#79B8FF;"> --no-install</span><span style="--shiki-light:#032F62;--shiki-dark:#9ECBFF;"> pulsewire</span><span style="--shiki-light:#032F62;--shiki-dark:#9ECBFF;"> lab</span><span style="--shiki-light:#032F62;--shiki-dark:#9ECBFF;"> storage-pinned</span></span></code></pre></div><div class="language-text vp-adaptive-theme"><button title="Copy Code" class="copy"></button><span class="lang">text</span><pre class="shiki shiki-themes github-light github-dark vp-code" tabindex="0"><code><span class="line"><span>2. The handler of one message hangs. For 20 minutes, the consumer acknowledges all others.</span></span>
+<span class="line"><span>   ✓ the backlog is a single message</span></span>
+<span class="line"><span>   ✓ the topic stores all 2000 messages since then</span></span>
+<span class="line"><span>   time                          10 min 1 s → 30 min 2 s</span></span>
+<span class="line"><span>   pulsar_storage_size           0 → 6,234,000</span></span>
+<span class="line"><span>   pulsar_subscription_back_log  0 → 1</span></span>
+<span class="line"><span>   pulsar_in_messages_total      1,000 → 3,000</span></span></code></pre></div><table tabindex="0"><thead><tr><th>lab</th><th>what you see</th><th>first sign in metrics</th></tr></thead><tbody><tr><td><a href="/labs/life-of-an-entry"><code>life-of-an-entry</code></a></td><td>Entries are spread over bookies, confirmed in order, and offloaded. Start here.</td><td>–</td></tr><tr><td><a href="/labs/zombie-broker"><code>zombie-broker</code></a></td><td>A replaced broker continues, and cannot damage anything.</td><td>expired metadata sessions</td></tr><tr><td><a href="/labs/metadata-degraded"><code>metadata-degraded</code></a></td><td>Messages flow, but nothing new can start.</td><td>latency of metadata requests</td></tr><tr><td><a href="/labs/storage-pinned"><code>storage-pinned</code></a></td><td>Storage grows, although the backlog is tiny.</td><td><code>pulsar_storage_size</code></td></tr><tr><td><a href="/labs/ack-holes"><code>ack-holes</code></a></td><td>Acknowledged messages are delivered again after a crash.</td><td>10,000 ranges of acknowledgements</td></tr><tr><td><a href="/labs/too-few-bookies"><code>too-few-bookies</code></a></td><td>All topics fail at once.</td><td><code>bookie_SERVER_STATUS</code></td></tr><tr><td><a href="/labs/replication-lag"><code>replication-lag</code></a></td><td>Another region is behind, and receives messages twice.</td><td><code>pulsar_<wbr>replication_<wbr>backlog</code></td></tr><tr><td><a href="/labs/slow-bookie"><code>slow-bookie</code></a></td><td>One slow disk is harmless, and two are not, until spare bookies replace them.</td><td><code>pulsar_<wbr>storage_<wbr>write_<wbr>latency</code></td></tr></tbody></table><table tabindex="0"><thead><tr><th>option</th><th>description</th></tr></thead><tbody><tr><td><code>--json</code></td><td>Prints the result, with all samples of the metrics, as JSON.</td></tr><tr><td><code>--graph &lt;file&gt;</code></td><td>Draws the metrics to an SVG file.</td></tr></tbody></table><p>Without a name, the command lists the labs. It exits with code 1 if the outcome is not as expected. The page <strong>Labs</strong> of the <a href="/guides/console">console</a> runs them too. To let parts of a cluster fail in your own tests, see <a href="/guides/faults">Faults</a>.</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("labs/overview.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const overview = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  overview as default
+};

@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Interface: Lookups","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/admin/interfaces/Lookups.md","filePath":"reference/api/@pulsewire/client/admin/interfaces/Lookups.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/admin/interfaces/Lookups.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../../">Pulsewire</a> / <a href="./../">@pulsewire/client/admin</a> / Lookups</p><h1 id="interface-lookups" tabindex="-1">Interface: Lookups <a class="header-anchor" href="#interface-lookups" aria-label="Permalink to &quot;Interface: Lookups&quot;">​</a></h1><p>The brokers that serve topics: <code>/lookup/v2</code>.</p><h2 id="methods" tabindex="-1">Methods <a class="header-anchor" href="#methods" aria-label="Permalink to &quot;Methods&quot;">​</a></h2><h3 id="bundle" tabindex="-1">bundle() <a class="header-anchor" href="#bundle" aria-label="Permalink to &quot;bundle()&quot;">​</a></h3><blockquote><p><strong>bundle</strong>(<code>topic</code>, <code>options?</code>): <code>Promise</code>&lt;<code>string</code>&gt;</p></blockquote><p>Resolves with the bundle of a topic, such as <code>0x40000000_<wbr>0x80000000</code>.</p><h4 id="parameters" tabindex="-1">Parameters <a class="header-anchor" href="#parameters" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="topic" tabindex="-1">topic <a class="header-anchor" href="#topic" aria-label="Permalink to &quot;topic&quot;">​</a></h5><p><code>string</code></p><h5 id="options" tabindex="-1">options? <a class="header-anchor" href="#options" aria-label="Permalink to &quot;options?&quot;">​</a></h5><p><a href="./RequestOptions"><code>RequestOptions</code></a></p><h4 id="returns" tabindex="-1">Returns <a class="header-anchor" href="#returns" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>Promise</code>&lt;<code>string</code>&gt;</p><hr><h3 id="topic-1" tabindex="-1">topic() <a class="header-anchor" href="#topic-1" aria-label="Permalink to &quot;topic()&quot;">​</a></h3><blockquote><p><strong>topic</strong>(<code>topic</code>, <code>options?</code>): <code>Promise</code>&lt;<a href="./TopicOwner"><code>TopicOwner</code></a>&gt;</p></blockquote><p>Resolves with the broker that serves a topic. If the topic has no broker yet, the cluster assigns one.</p><h4 id="parameters-1" tabindex="-1">Parameters <a class="header-anchor" href="#parameters-1" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="topic-2" tabindex="-1">topic <a class="header-anchor" href="#topic-2" aria-label="Permalink to &quot;topic&quot;">​</a></h5><p><code>string</code></p><h5 id="options-1" tabindex="-1">options? <a class="header-anchor" href="#options-1" aria-label="Permalink to &quot;options?&quot;">​</a></h5><p><a href="./RequestOptions"><code>RequestOptions</code></a></p><h4 id="returns-1" tabindex="-1">Returns <a class="header-anchor" href="#returns-1" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>Promise</code>&lt;<a href="./TopicOwner"><code>TopicOwner</code></a>&gt;</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/admin/interfaces/Lookups.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const Lookups = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  Lookups as default
+};

@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Interface: EncryptionContext","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/compat/interfaces/EncryptionContext.md","filePath":"reference/api/@pulsewire/client/compat/interfaces/EncryptionContext.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/compat/interfaces/EncryptionContext.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../../">Pulsewire</a> / <a href="./../">@pulsewire/client/compat</a> / EncryptionContext</p><h1 id="interface-encryptioncontext" tabindex="-1">Interface: EncryptionContext <a class="header-anchor" href="#interface-encryptioncontext" aria-label="Permalink to &quot;Interface: EncryptionContext&quot;">​</a></h1><p>Describes how a message was encrypted.</p><h2 id="properties" tabindex="-1">Properties <a class="header-anchor" href="#properties" aria-label="Permalink to &quot;Properties&quot;">​</a></h2><h3 id="algorithm" tabindex="-1">algorithm <a class="header-anchor" href="#algorithm" aria-label="Permalink to &quot;algorithm&quot;">​</a></h3><blockquote><p><strong>algorithm</strong>: <code>string</code></p></blockquote><p>The algorithm named by the producer.</p><hr><h3 id="batchsize" tabindex="-1">batchSize <a class="header-anchor" href="#batchsize" aria-label="Permalink to &quot;batchSize&quot;">​</a></h3><blockquote><p><strong>batchSize</strong>: <code>number</code></p></blockquote><p>The number of messages in the payload. 1 if it is not a batch.</p><hr><h3 id="compressiontype" tabindex="-1">compressionType <a class="header-anchor" href="#compressiontype" aria-label="Permalink to &quot;compressionType&quot;">​</a></h3><blockquote><p><strong>compressionType</strong>: <a href="./../type-aliases/CompressionType"><code>CompressionType</code></a></p></blockquote><p>How the payload was compressed before it was encrypted.</p><hr><h3 id="isdecryptionfailed" tabindex="-1">isDecryptionFailed <a class="header-anchor" href="#isdecryptionfailed" aria-label="Permalink to &quot;isDecryptionFailed&quot;">​</a></h3><blockquote><p><strong>isDecryptionFailed</strong>: <code>boolean</code></p></blockquote><p>Whether the payload is still encrypted.</p><hr><h3 id="keys" tabindex="-1">keys <a class="header-anchor" href="#keys" aria-label="Permalink to &quot;keys&quot;">​</a></h3><blockquote><p><strong>keys</strong>: <a href="./EncryptionKey"><code>EncryptionKey</code></a>[]</p></blockquote><p>The encrypted data keys.</p><hr><h3 id="param" tabindex="-1">param <a class="header-anchor" href="#param" aria-label="Permalink to &quot;param&quot;">​</a></h3><blockquote><p><strong>param</strong>: <code>Buffer</code></p></blockquote><p>The initialization vector.</p><hr><h3 id="uncompressedmessagesize" tabindex="-1">uncompressedMessageSize <a class="header-anchor" href="#uncompressedmessagesize" aria-label="Permalink to &quot;uncompressedMessageSize&quot;">​</a></h3><blockquote><p><strong>uncompressedMessageSize</strong>: <code>number</code></p></blockquote><p>The size of the payload in bytes before compression. 0 if it was not compressed.</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/compat/interfaces/EncryptionContext.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const EncryptionContext = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  EncryptionContext as default
+};

@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Function: int64Schema()","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/functions/int64Schema.md","filePath":"reference/api/@pulsewire/client/functions/int64Schema.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/functions/int64Schema.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / <a href="./../">@pulsewire/client</a> / int64Schema</p><h1 id="function-int64schema" tabindex="-1">Function: int64Schema() <a class="header-anchor" href="#function-int64schema" aria-label="Permalink to &quot;Function: int64Schema()&quot;">​</a></h1><blockquote><p><strong>int64Schema</strong>(): <a href="./../interfaces/Schema"><code>Schema</code></a>&lt;<code>bigint</code>&gt;</p></blockquote><p>Sends whole numbers of 64 bits, as a <code>bigint</code>.</p><h2 id="returns" tabindex="-1">Returns <a class="header-anchor" href="#returns" aria-label="Permalink to &quot;Returns&quot;">​</a></h2><p><a href="./../interfaces/Schema"><code>Schema</code></a>&lt;<code>bigint</code>&gt;</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/functions/int64Schema.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const int64Schema = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  int64Schema as default
+};

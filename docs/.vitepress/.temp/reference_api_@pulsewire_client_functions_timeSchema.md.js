@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Function: timeSchema()","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/functions/timeSchema.md","filePath":"reference/api/@pulsewire/client/functions/timeSchema.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/functions/timeSchema.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / <a href="./../">@pulsewire/client</a> / timeSchema</p><h1 id="function-timeschema" tabindex="-1">Function: timeSchema() <a class="header-anchor" href="#function-timeschema" aria-label="Permalink to &quot;Function: timeSchema()&quot;">​</a></h1><blockquote><p><strong>timeSchema</strong>(): <a href="./../interfaces/Schema"><code>Schema</code></a>&lt;<code>Date</code>&gt;</p></blockquote><p>Sends times of day like <code>java.sql.Time</code>: as a point in time whose date is ignored.</p><h2 id="returns" tabindex="-1">Returns <a class="header-anchor" href="#returns" aria-label="Permalink to &quot;Returns&quot;">​</a></h2><p><a href="./../interfaces/Schema"><code>Schema</code></a>&lt;<code>Date</code>&gt;</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/functions/timeSchema.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const timeSchema = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  timeSchema as default
+};

@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Interface: AcknowledgeOptions","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/interfaces/AcknowledgeOptions.md","filePath":"reference/api/@pulsewire/client/interfaces/AcknowledgeOptions.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/interfaces/AcknowledgeOptions.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / <a href="./../">@pulsewire/client</a> / AcknowledgeOptions</p><h1 id="interface-acknowledgeoptions" tabindex="-1">Interface: AcknowledgeOptions <a class="header-anchor" href="#interface-acknowledgeoptions" aria-label="Permalink to &quot;Interface: AcknowledgeOptions&quot;">​</a></h1><p>Options of <code>consumer.acknowledge</code> and <code>consumer.<wbr>acknowledge<wbr>Cumulative</code>.</p><h2 id="properties" tabindex="-1">Properties <a class="header-anchor" href="#properties" aria-label="Permalink to &quot;Properties&quot;">​</a></h2><h3 id="transaction" tabindex="-1">transaction? <a class="header-anchor" href="#transaction" aria-label="Permalink to &quot;transaction?&quot;">​</a></h3><blockquote><p><code>optional</code> <strong>transaction?</strong>: <a href="./Transaction"><code>Transaction</code></a></p></blockquote><p>The transaction that the acknowledgement belongs to. The acknowledgement takes effect when the transaction is committed. If the transaction is aborted, the message is delivered again.</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/interfaces/AcknowledgeOptions.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const AcknowledgeOptions = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  AcknowledgeOptions as default
+};

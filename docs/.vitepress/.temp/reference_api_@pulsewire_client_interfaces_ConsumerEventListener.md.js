@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Interface: ConsumerEventListener","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/interfaces/ConsumerEventListener.md","filePath":"reference/api/@pulsewire/client/interfaces/ConsumerEventListener.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/interfaces/ConsumerEventListener.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / <a href="./../">@pulsewire/client</a> / ConsumerEventListener</p><h1 id="interface-consumereventlistener" tabindex="-1">Interface: ConsumerEventListener <a class="header-anchor" href="#interface-consumereventlistener" aria-label="Permalink to &quot;Interface: ConsumerEventListener&quot;">​</a></h1><p>Callbacks of a consumer on a Failover subscription. <code>partition</code> is -1 for a topic without partitions.</p><h2 id="methods" tabindex="-1">Methods <a class="header-anchor" href="#methods" aria-label="Permalink to &quot;Methods&quot;">​</a></h2><h3 id="becameactive" tabindex="-1">becameActive() <a class="header-anchor" href="#becameactive" aria-label="Permalink to &quot;becameActive()&quot;">​</a></h3><blockquote><p><strong>becameActive</strong>(<code>consumer</code>, <code>partition</code>): <code>void</code></p></blockquote><p>Called when the broker starts to send the partition&#39;s messages to this consumer.</p><h4 id="parameters" tabindex="-1">Parameters <a class="header-anchor" href="#parameters" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="consumer" tabindex="-1">consumer <a class="header-anchor" href="#consumer" aria-label="Permalink to &quot;consumer&quot;">​</a></h5><p><a href="./Consumer"><code>Consumer</code></a></p><h5 id="partition" tabindex="-1">partition <a class="header-anchor" href="#partition" aria-label="Permalink to &quot;partition&quot;">​</a></h5><p><code>number</code></p><h4 id="returns" tabindex="-1">Returns <a class="header-anchor" href="#returns" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>void</code></p><hr><h3 id="becameinactive" tabindex="-1">becameInactive() <a class="header-anchor" href="#becameinactive" aria-label="Permalink to &quot;becameInactive()&quot;">​</a></h3><blockquote><p><strong>becameInactive</strong>(<code>consumer</code>, <code>partition</code>): <code>void</code></p></blockquote><p>Called when the broker starts to send the partition&#39;s messages to another consumer.</p><h4 id="parameters-1" tabindex="-1">Parameters <a class="header-anchor" href="#parameters-1" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="consumer-1" tabindex="-1">consumer <a class="header-anchor" href="#consumer-1" aria-label="Permalink to &quot;consumer&quot;">​</a></h5><p><a href="./Consumer"><code>Consumer</code></a></p><h5 id="partition-1" tabindex="-1">partition <a class="header-anchor" href="#partition-1" aria-label="Permalink to &quot;partition&quot;">​</a></h5><p><code>number</code></p><h4 id="returns-1" tabindex="-1">Returns <a class="header-anchor" href="#returns-1" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>void</code></p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/interfaces/ConsumerEventListener.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const ConsumerEventListener = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  ConsumerEventListener as default
+};

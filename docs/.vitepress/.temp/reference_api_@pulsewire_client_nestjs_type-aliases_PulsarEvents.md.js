@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Type Alias: PulsarEvents","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/nestjs/type-aliases/PulsarEvents.md","filePath":"reference/api/@pulsewire/client/nestjs/type-aliases/PulsarEvents.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/nestjs/type-aliases/PulsarEvents.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../../">Pulsewire</a> / <a href="./../">@pulsewire/client/nestjs</a> / PulsarEvents</p><h1 id="type-alias-pulsarevents" tabindex="-1">Type Alias: PulsarEvents <a class="header-anchor" href="#type-alias-pulsarevents" aria-label="Permalink to &quot;Type Alias: PulsarEvents&quot;">​</a></h1><blockquote><p><strong>PulsarEvents</strong> = <code>object</code></p></blockquote><p>The events of a transport, for its method <code>on</code>.</p><h2 id="properties" tabindex="-1">Properties <a class="header-anchor" href="#properties" aria-label="Permalink to &quot;Properties&quot;">​</a></h2><h3 id="connected" tabindex="-1">connected <a class="header-anchor" href="#connected" aria-label="Permalink to &quot;connected&quot;">​</a></h3><blockquote><p><strong>connected</strong>: () =&gt; <code>void</code></p></blockquote><p>The status has become <code>connected</code>.</p><h4 id="returns" tabindex="-1">Returns <a class="header-anchor" href="#returns" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>void</code></p><hr><h3 id="disconnected" tabindex="-1">disconnected <a class="header-anchor" href="#disconnected" aria-label="Permalink to &quot;disconnected&quot;">​</a></h3><blockquote><p><strong>disconnected</strong>: () =&gt; <code>void</code></p></blockquote><p>The transport was closed, or one of its subscriptions has ended with an error.</p><h4 id="returns-1" tabindex="-1">Returns <a class="header-anchor" href="#returns-1" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>void</code></p><hr><h3 id="error" tabindex="-1">error <a class="header-anchor" href="#error" aria-label="Permalink to &quot;error&quot;">​</a></h3><blockquote><p><strong>error</strong>: (<code>error</code>) =&gt; <code>void</code></p></blockquote><p>An event could not be sent, or a subscription has ended with an error.</p><h4 id="parameters" tabindex="-1">Parameters <a class="header-anchor" href="#parameters" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="error-1" tabindex="-1">error <a class="header-anchor" href="#error-1" aria-label="Permalink to &quot;error&quot;">​</a></h5><p><code>unknown</code></p><h4 id="returns-2" tabindex="-1">Returns <a class="header-anchor" href="#returns-2" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>void</code></p><hr><h3 id="reconnecting" tabindex="-1">reconnecting <a class="header-anchor" href="#reconnecting" aria-label="Permalink to &quot;reconnecting&quot;">​</a></h3><blockquote><p><strong>reconnecting</strong>: () =&gt; <code>void</code></p></blockquote><p>The status has become <code>reconnecting</code>.</p><h4 id="returns-3" tabindex="-1">Returns <a class="header-anchor" href="#returns-3" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>void</code></p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/nestjs/type-aliases/PulsarEvents.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const PulsarEvents = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  PulsarEvents as default
+};

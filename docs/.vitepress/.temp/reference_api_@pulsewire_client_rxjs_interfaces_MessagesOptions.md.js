@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Interface: MessagesOptions","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/rxjs/interfaces/MessagesOptions.md","filePath":"reference/api/@pulsewire/client/rxjs/interfaces/MessagesOptions.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/rxjs/interfaces/MessagesOptions.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../../">Pulsewire</a> / <a href="./../">@pulsewire/client/rxjs</a> / MessagesOptions</p><h1 id="interface-messagesoptions" tabindex="-1">Interface: MessagesOptions <a class="header-anchor" href="#interface-messagesoptions" aria-label="Permalink to &quot;Interface: MessagesOptions&quot;">​</a></h1><p>Options of <code>messages$</code>.</p><h2 id="properties" tabindex="-1">Properties <a class="header-anchor" href="#properties" aria-label="Permalink to &quot;Properties&quot;">​</a></h2><h3 id="maxinflight" tabindex="-1">maxInFlight? <a class="header-anchor" href="#maxinflight" aria-label="Permalink to &quot;maxInFlight?&quot;">​</a></h3><blockquote><p><code>optional</code> <strong>maxInFlight?</strong>: <code>number</code></p></blockquote><p>Maximum number of deliveries in flight. The observable pauses at this number, and warns if that lasts. Default 1000.</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/rxjs/interfaces/MessagesOptions.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const MessagesOptions = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  MessagesOptions as default
+};

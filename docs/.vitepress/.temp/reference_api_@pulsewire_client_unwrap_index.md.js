@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"@pulsewire/client/unwrap","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/client/unwrap/index.md","filePath":"reference/api/@pulsewire/client/unwrap/index.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/client/unwrap/index.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / @pulsewire/client/unwrap</p><h1 id="pulsewire-client-unwrap" tabindex="-1">@pulsewire/client/unwrap <a class="header-anchor" href="#pulsewire-client-unwrap" aria-label="Permalink to &quot;@pulsewire/client/unwrap&quot;">​</a></h1><p>The way from the API of the official Node client to this client&#39;s own API.</p><h2 id="functions" tabindex="-1">Functions <a class="header-anchor" href="#functions" aria-label="Permalink to &quot;Functions&quot;">​</a></h2><ul><li><a href="./functions/unwrap">unwrap</a></li></ul></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/client/unwrap/index.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const index = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  index as default
+};

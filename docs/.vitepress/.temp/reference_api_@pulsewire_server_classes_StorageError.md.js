@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Class: StorageError","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/server/classes/StorageError.md","filePath":"reference/api/@pulsewire/server/classes/StorageError.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/server/classes/StorageError.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / <a href="./../">@pulsewire/server</a> / StorageError</p><h1 id="class-storageerror" tabindex="-1">Class: StorageError <a class="header-anchor" href="#class-storageerror" aria-label="Permalink to &quot;Class: StorageError&quot;">​</a></h1><p>Thrown when files on disk cannot be read or written.</p><h2 id="extends" tabindex="-1">Extends <a class="header-anchor" href="#extends" aria-label="Permalink to &quot;Extends&quot;">​</a></h2><ul><li><code>Error</code></li></ul><h2 id="constructors" tabindex="-1">Constructors <a class="header-anchor" href="#constructors" aria-label="Permalink to &quot;Constructors&quot;">​</a></h2><h3 id="constructor" tabindex="-1">Constructor <a class="header-anchor" href="#constructor" aria-label="Permalink to &quot;Constructor&quot;">​</a></h3><blockquote><p><strong>new StorageError</strong>(<code>code</code>, <code>detail</code>, <code>options?</code>): <code>StorageError</code></p></blockquote><p>Creates an error with the message <code>code: detail</code>.</p><h4 id="parameters" tabindex="-1">Parameters <a class="header-anchor" href="#parameters" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="code" tabindex="-1">code <a class="header-anchor" href="#code" aria-label="Permalink to &quot;code&quot;">​</a></h5><p><a href="./../type-aliases/StorageErrorCode"><code>StorageErrorCode</code></a></p><h5 id="detail" tabindex="-1">detail <a class="header-anchor" href="#detail" aria-label="Permalink to &quot;detail&quot;">​</a></h5><p><code>string</code></p><h5 id="options" tabindex="-1">options? <a class="header-anchor" href="#options" aria-label="Permalink to &quot;options?&quot;">​</a></h5><p><code>ErrorOptions</code></p><h4 id="returns" tabindex="-1">Returns <a class="header-anchor" href="#returns" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>StorageError</code></p><h4 id="overrides" tabindex="-1">Overrides <a class="header-anchor" href="#overrides" aria-label="Permalink to &quot;Overrides&quot;">​</a></h4><p><code>Error.constructor</code></p><h2 id="properties" tabindex="-1">Properties <a class="header-anchor" href="#properties" aria-label="Permalink to &quot;Properties&quot;">​</a></h2><h3 id="code-1" tabindex="-1">code <a class="header-anchor" href="#code-1" aria-label="Permalink to &quot;code&quot;">​</a></h3><blockquote><p><code>readonly</code> <strong>code</strong>: <a href="./../type-aliases/StorageErrorCode"><code>StorageErrorCode</code></a></p></blockquote><p>The reason for the error. The message starts with this code.</p><hr><h3 id="detail-1" tabindex="-1">detail <a class="header-anchor" href="#detail-1" aria-label="Permalink to &quot;detail&quot;">​</a></h3><blockquote><p><code>readonly</code> <strong>detail</strong>: <code>string</code></p></blockquote><p>The message without the code.</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/server/classes/StorageError.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const StorageError = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  StorageError as default
+};

@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Interface: MetadataFaults","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/server/interfaces/MetadataFaults.md","filePath":"reference/api/@pulsewire/server/interfaces/MetadataFaults.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/server/interfaces/MetadataFaults.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / <a href="./../">@pulsewire/server</a> / MetadataFaults</p><h1 id="interface-metadatafaults" tabindex="-1">Interface: MetadataFaults <a class="header-anchor" href="#interface-metadatafaults" aria-label="Permalink to &quot;Interface: MetadataFaults&quot;">​</a></h1><p>Injects failures into the metadata store. Available as <code>cluster.<wbr>faults.<wbr>metadata</code>.</p><h2 id="methods" tabindex="-1">Methods <a class="header-anchor" href="#methods" aria-label="Permalink to &quot;Methods&quot;">​</a></h2><h3 id="expiresession" tabindex="-1">expireSession() <a class="header-anchor" href="#expiresession" aria-label="Permalink to &quot;expireSession()&quot;">​</a></h3><blockquote><p><strong>expireSession</strong>(<code>node</code>): <code>void</code></p></blockquote><p>Expires the metadata session of a node immediately, as if the node had been unreachable for 30 s. Throws a <code>TypeError</code> for an unknown node.</p><h4 id="parameters" tabindex="-1">Parameters <a class="header-anchor" href="#parameters" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="node" tabindex="-1">node <a class="header-anchor" href="#node" aria-label="Permalink to &quot;node&quot;">​</a></h5><p><code>string</code></p><h4 id="returns" tabindex="-1">Returns <a class="header-anchor" href="#returns" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>void</code></p><hr><h3 id="slow" tabindex="-1">slow() <a class="header-anchor" href="#slow" aria-label="Permalink to &quot;slow()&quot;">​</a></h3><blockquote><p><strong>slow</strong>(<code>delayMs</code>): <code>Disposable</code></p></blockquote><p>Delays every request by <code>delayMs</code> ms, until the result is disposed.</p><h4 id="parameters-1" tabindex="-1">Parameters <a class="header-anchor" href="#parameters-1" aria-label="Permalink to &quot;Parameters&quot;">​</a></h4><h5 id="delayms" tabindex="-1">delayMs <a class="header-anchor" href="#delayms" aria-label="Permalink to &quot;delayMs&quot;">​</a></h5><p><code>number</code></p><h4 id="returns-1" tabindex="-1">Returns <a class="header-anchor" href="#returns-1" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>Disposable</code></p><hr><h3 id="unavailable" tabindex="-1">unavailable() <a class="header-anchor" href="#unavailable" aria-label="Permalink to &quot;unavailable()&quot;">​</a></h3><blockquote><p><strong>unavailable</strong>(): <code>Disposable</code></p></blockquote><p>Fails every request until the result is disposed. In the meantime, no session expires.</p><h4 id="returns-2" tabindex="-1">Returns <a class="header-anchor" href="#returns-2" aria-label="Permalink to &quot;Returns&quot;">​</a></h4><p><code>Disposable</code></p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/server/interfaces/MetadataFaults.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const MetadataFaults = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  MetadataFaults as default
+};

@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Type Alias: ServerError","description":"","frontmatter":{},"headers":[],"relativePath":"reference/api/@pulsewire/server/type-aliases/ServerError.md","filePath":"reference/api/@pulsewire/server/type-aliases/ServerError.md"}');
+const _sfc_main = { name: "reference/api/@pulsewire/server/type-aliases/ServerError.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><p><a href="./../../../">Pulsewire</a> / <a href="./../">@pulsewire/server</a> / ServerError</p><h1 id="type-alias-servererror" tabindex="-1">Type Alias: ServerError <a class="header-anchor" href="#type-alias-servererror" aria-label="Permalink to &quot;Type Alias: ServerError&quot;">​</a></h1><blockquote><p><strong>ServerError</strong> = <em>typeof</em> <a href="./../variables/ServerError"><code>ServerError</code></a>[keyof <em>typeof</em> <a href="./../variables/ServerError"><code>ServerError</code></a>]</p></blockquote><p><code>ServerError</code> of PulsarApi.proto.</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/api/@pulsewire/server/type-aliases/ServerError.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const ServerError = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  ServerError as default
+};

@@ -1,0 +1,19 @@
+import { ssrRenderAttrs } from "vue/server-renderer";
+import { useSSRContext } from "vue";
+import { _ as _export_sfc } from "./plugin-vue_export-helper.1tPrXgE0.js";
+const __pageData = JSON.parse('{"title":"Versions","description":"","frontmatter":{},"headers":[],"relativePath":"reference/versioning.md","filePath":"reference/versioning.md"}');
+const _sfc_main = { name: "reference/versioning.md" };
+function _sfc_ssrRender(_ctx, _push, _parent, _attrs, $props, $setup, $data, $options) {
+  _push(`<div${ssrRenderAttrs(_attrs)}><h1 id="versions" tabindex="-1">Versions <a class="header-anchor" href="#versions" aria-label="Permalink to &quot;Versions&quot;">​</a></h1><p><code>@pulsewire/client</code>, <code>@pulsewire/server</code> and <code>@pulsewire/<wbr>pulsar-client</code> follow <a href="https://semver.org" target="_blank" rel="noreferrer">semantic versioning</a> and share one version number. Install the same version of each.</p><table tabindex="0"><thead><tr><th>change</th><th>before 1.0</th><th>from 1.0</th></tr></thead><tbody><tr><td>New features, or the end of support for a platform</td><td>minor: 0.<strong>2</strong>.0</td><td>minor: 1.<strong>2</strong>.0</td></tr><tr><td>Fixes</td><td>patch: 0.1.<strong>1</strong></td><td>patch: 1.0.<strong>1</strong></td></tr></tbody></table><h2 id="releases" tabindex="-1">Releases <a class="header-anchor" href="#releases" aria-label="Permalink to &quot;Releases&quot;">​</a></h2><p>This manual describes 0.5.0. No version is on npm.</p><p>Data directories have format 2, or format 3 with <a href="/reference/storage#a-separate-journal-directory">a separate journal directory</a>. Only the first release wrote format 1.</p><h2 id="two-promises" tabindex="-1">Two promises <a class="header-anchor" href="#two-promises" aria-label="Permalink to &quot;Two promises&quot;">​</a></h2><p><strong>A program that follows this manual keeps working</strong>, unless users gain from a change. The <a href="/reference/changelog">changelog</a> then gives the upgrade step.</p><p><strong>Your data opens whole.</strong> Every later release opens the data directories, backups and snapshots of a release, unchanged or after a conversion. An older release may not open them afterwards, see <a href="/guides/durability#upgrades">Durability</a>.</p><p>Any version can correct a wrong result. Where the server answers differently from Apache Pulsar, a minor version can adopt Pulsar&#39;s answer. The text of errors and log lines can change in any version, and so can files that <code>exports</code> does not list and properties that start with an underscore.</p><h2 id="platforms" tabindex="-1">Platforms <a class="header-anchor" href="#platforms" aria-label="Permalink to &quot;Platforms&quot;">​</a></h2><table tabindex="0"><thead><tr><th></th><th>supported</th><th>tested</th></tr></thead><tbody><tr><td>Node</td><td>20.19 and later</td><td>See <a href="/reference/platforms">Platforms</a>.</td></tr><tr><td>TypeScript</td><td>5.4 and later, with every module resolution</td><td>5.4 and 6.0</td></tr><tr><td>Other runtimes of the client</td><td>Bun, Deno, workerd and browsers</td><td><a href="/reference/platforms">Platforms</a> lists the tested versions.</td></tr><tr><td>Apache Pulsar</td><td>2.10 to 5.0</td><td>See <a href="/reference/pulsar-versions">Supported versions of Pulsar</a>.</td></tr></tbody></table><p>Support for a version of Node ends at the earliest six months after Node&#39;s own, and for a version of TypeScript two years after its release.</p></div>`);
+}
+const _sfc_setup = _sfc_main.setup;
+_sfc_main.setup = (props, ctx) => {
+  const ssrContext = useSSRContext();
+  (ssrContext.modules || (ssrContext.modules = /* @__PURE__ */ new Set())).add("reference/versioning.md");
+  return _sfc_setup ? _sfc_setup(props, ctx) : void 0;
+};
+const versioning = /* @__PURE__ */ _export_sfc(_sfc_main, [["ssrRender", _sfc_ssrRender]]);
+export {
+  __pageData,
+  versioning as default
+};
