@@ -6,7 +6,7 @@ import {
   answeringBrokers,
   type ControlState,
   controlRequest,
-  useControl,
+  readControl,
 } from "../cluster/access/control.ts";
 import { useAction } from "../cluster/access/use-action.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
@@ -20,7 +20,7 @@ import { Notice } from "../ui/notice.tsx";
 
 /** Breaks parts of the cluster, to see how applications react. */
 export function FaultsPage(): ReactNode {
-  const answer = useControl();
+  const answer = useAnswer(["faults"], readControl, { everyMs: 1000 });
   return (
     <Loaded answer={answer} what="The list of faults">
       {(control) =>
@@ -73,7 +73,7 @@ function Faults({ control, refetch }: { control: ControlState; refetch: () => un
           )}
         </p>
       )}
-      <Active faults={control.faults} end={(path) => change("DELETE", path)} />
+      <Active control={control} end={(path) => change("DELETE", path)} />
       <Nodes kind="broker" control={control} start={start} add={() => change("POST", "/brokers", {})} />
       <Nodes kind="bookie" control={control} start={start} add={() => change("POST", "/bookies", {})} />
       <section className="card" aria-label="Metadata">
@@ -100,7 +100,17 @@ const NAMES: Readonly<Record<string, string>> = {
   partition: "A connection is cut",
 };
 
-function Active({ faults, end }: { faults: readonly ActiveFault[]; end: (path: string) => Promise<void> }): ReactNode {
+/** Returns the names of the nodes that a fault hits. A request gives a node by its index or its name. */
+function nodesOf({ type, fields }: ActiveFault, { brokers, bookies }: ControlState): string {
+  if (fields === undefined) return "";
+  if (type === "partition") return `${fields.a} and ${fields.b}`;
+  const node = fields.broker ?? fields.bookie ?? 0;
+  const names = type.endsWith("Broker") ? brokers : type.endsWith("Bookie") ? bookies : [];
+  return typeof node === "number" ? (names[node] ?? "") : String(node);
+}
+
+function Active({ control, end }: { control: ControlState; end: (path: string) => Promise<void> }): ReactNode {
+  const faults = control.faults.map((fault) => ({ ...fault, nodes: nodesOf(fault, control) }));
   if (faults.length === 0) return null;
   return (
     <section className="card active-faults" aria-label="Active faults">
@@ -112,10 +122,11 @@ function Active({ faults, end }: { faults: readonly ActiveFault[]; end: (path: s
         </ActionButton>
       </header>
       <ul className="rows">
-        {faults.map(({ id, type, hits }) => (
+        {faults.map(({ id, type, nodes, hits }) => (
           <li key={id}>
             <span>
               {NAMES[type] ?? type}
+              {nodes && `: ${nodes}`}
               {hits !== undefined && <span className="soft"> · {counted(hits, "command")} affected</span>}
             </span>
             <ActionButton action={() => end(`/faults/${id}`)}>End</ActionButton>

@@ -1,6 +1,6 @@
 import { counted } from "@pulsewire/runtime/units";
 import { type ReactNode, useState } from "react";
-import { useControl } from "../cluster/access/control.ts";
+import { useClusterNow } from "../cluster/access/control.ts";
 import { type Change, type Effect, type Question, usePreview } from "../cluster/access/use-preview.ts";
 import {
   appliedPolicy,
@@ -66,7 +66,7 @@ function useQuestion<P extends PolicyName>(
   change: Change,
 ): (value: PolicyValues[P]) => Question<PolicyEffect> | Effect {
   const { meaning, limits, drops, consequence } = POLICY_FORMS[policy];
-  const clusterNow = useControl().data?.now;
+  const nowMs = useClusterNow();
   const describe = (value: PolicyValues[P], effect: PolicyEffect): Effect => {
     const { entries, full, overriding, isUpperLimit } = effect;
     const parts = [
@@ -87,7 +87,7 @@ function useQuestion<P extends PolicyName>(
     return {
       inputs: value,
       unchecked: change,
-      read: (cluster) => policyEffect(cluster, scope, policy, { [policy]: value }, clusterNow ?? Date.now()),
+      read: (cluster) => policyEffect(cluster, scope, policy, { [policy]: value }, nowMs),
       describe: (effect) => describe(value, effect),
     };
   };

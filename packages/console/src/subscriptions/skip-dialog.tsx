@@ -3,7 +3,7 @@ import { parseId } from "@pulsewire/workbench/messages/written-id";
 import { keyOf } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
-import { useControl } from "../cluster/access/control.ts";
+import { useClusterNow } from "../cluster/access/control.ts";
 import { type Question, usePreview } from "../cluster/access/use-preview.ts";
 import { isShared, planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
 import { useExplainedPartition } from "../cluster/subscriptions/use-explanation.ts";
@@ -19,7 +19,7 @@ export function SkipDialog({ topic, subscription, type, onClose }: DialogProps):
   const explained = useExplainedPartition(topic, subscription);
   const [proposed, propose] = useState(explained);
   const { partition, choice } = usePartition(topic, proposed);
-  const nowMs = useControl().data?.now ?? Date.now();
+  const nowMs = useClusterNow();
   const index = partitionIndex(partition.name);
   const count = useField("1", (text) => (wholeNumberIn(text) >= 1 ? undefined : "Enter a whole number from 1 on."));
   const start = useField("", (text) => mistakeInFirst(text, index));

@@ -5,6 +5,7 @@ import { type SeekEffect, type SeekTarget, seek, seekEffect } from "@pulsewire/w
 import { readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
+import { useClusterNow } from "../cluster/access/control.ts";
 import { type Change, type Question, usePreview } from "../cluster/access/use-preview.ts";
 import { deleteSubscription, retryTopicToLeave } from "../cluster/changes/resources.ts";
 import { Confirm } from "../ui/confirm.tsx";
@@ -45,12 +46,13 @@ function localTime(ms: number): string {
 
 function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: DialogProps): ReactNode {
   const [place, setPlace] = useState<"earliest" | "latest" | "time">("time");
-  const time = useField(localTime(Date.now() - 600_000), (text) =>
+  const nowMs = useClusterNow();
+  const time = useField(localTime(nowMs - 600_000), (text) =>
     place === "time" && !(Date.parse(text) >= 0) ? "Enter a time since 1970." : undefined,
   );
   const target: SeekTarget = place === "time" ? Date.parse(time.value) : place;
   const change: Change = { run: (cluster) => seek(cluster, topic, partitions, subscription, target) };
-  const isAhead = target === "latest" || Number(target) > Date.now();
+  const isAhead = target === "latest" || Number(target) > nowMs;
   const question: Question<SeekEffect> = {
     inputs: target,
     unchecked: change,
@@ -68,7 +70,7 @@ function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: 
   };
   const choose = (own: typeof place): void => {
     // The browser does not send a form with half a time, even if that is unused.
-    if (time.value === "") time.onChange(localTime(Date.now()));
+    if (time.value === "") time.onChange(localTime(nowMs));
     setPlace(own);
   };
   const title = `Move ${subscription}`;

@@ -1,11 +1,14 @@
 import type { Cluster } from "./cluster.ts";
 import { loadConsole } from "./load-console.ts";
+import { problemOf } from "./problem.ts";
 import { type Answer, useAnswer } from "./use-answer.ts";
 
 /** A fault that lasts until it is ended. */
 export interface ActiveFault {
   readonly id: number;
   readonly type: string;
+  /** What the fault was started with, such as its broker. */
+  readonly fields?: Readonly<Record<string, unknown>>;
   /** The number of commands that the fault has affected, if it counts them. */
   readonly hits?: number;
 }
@@ -70,8 +73,8 @@ async function fetchEither(cluster: Cluster, path: string, init: RequestInit): P
   throw Object.assign(new Error("The cluster does not respond", { cause }), { code: "ConnectFailed" });
 }
 
-/** Resolves with the state of the cluster's faults and time, or with `null` if the cluster does not have these. */
-async function readControl(cluster: Cluster): Promise<ControlState | null> {
+/** Resolves with the cluster's faults and time, or with `null` if it has none. Rejects if the user may not see them. */
+export async function readControl(cluster: Cluster): Promise<ControlState | null> {
   try {
     const state = await controlRequest<ControlState | undefined>(cluster, "GET", "/");
     if (state?.controlUrl === undefined) return null;
@@ -80,11 +83,13 @@ async function readControl(cluster: Cluster): Promise<ControlState | null> {
     if (ports.get(cluster)?.isReachable) cluster.chooseBroker(answeringBrokers(cluster, state));
     return state;
   } catch (error) {
-    const { status } = error as { status?: number };
-    if (status !== undefined && status < 500) return null;
+    const { status = 500 } = error as { status?: number };
+    if (status < 500 && !isForbidden(error)) return null;
     throw error;
   }
 }
+
+const isForbidden = (error: unknown): boolean => ["signed-out", "no-rights"].includes(problemOf(error).kind);
 
 async function findPort(cluster: Cluster, url: string): Promise<void> {
   const init = { headers: cluster.headers, signal: AbortSignal.timeout(2000) };
@@ -116,9 +121,16 @@ export function readHeld(cluster: Cluster, topic: string, subscription: string):
   return controlRequest(cluster, "GET", `/held?${new URLSearchParams({ topic, subscription })}`);
 }
 
-/** Returns the faults and the time of the cluster. `null` if the cluster does not have these. */
+/** Returns the faults and the time of the cluster. `null` if it has none, or if the user may not see them. */
 export function useControl(everyMs = 1000): Answer<ControlState | null> {
-  return useAnswer<ControlState | null>(["control"], readControl, {
-    everyMs: (state) => (state === null ? ABSENT_MS : everyMs),
-  });
+  return useAnswer<ControlState | null>(
+    ["control"],
+    (cluster) => readControl(cluster).catch((error) => (isForbidden(error) ? null : Promise.reject(error))),
+    { everyMs: (state) => (state === null ? ABSENT_MS : everyMs) },
+  );
+}
+
+/** Returns the time of the cluster, in ms since 1970. Uses the browser's clock if the cluster does not report its own. */
+export function useClusterNow(): number {
+  return useControl().data?.now ?? Date.now();
 }

@@ -1,6 +1,6 @@
 import { type Explanation, explain, isHarmless } from "@pulsewire/explain";
 import { partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { useControl } from "../access/control.ts";
+import { useClusterNow } from "../access/control.ts";
 import { useAnswer } from "../access/use-answer.ts";
 import { useTopic } from "../topics/use-topic.ts";
 
@@ -10,19 +10,17 @@ const PERIOD_MS = 5000;
 /** Returns why a subscription receives no messages, or undefined while all is well. Works with every Pulsar cluster. */
 export function useExplanation(topic: TopicRef, subscription: string): Explanation | undefined {
   const backlog = useTopic(topic).data?.stats.subscriptions[subscription]?.msgBacklog ?? 0;
-  const control = useControl().data;
+  const nowMs = useClusterNow();
   const { data } = useAnswer(
     ["explanation", topic.name, subscription],
-    (cluster, signal) => {
-      const nowMs = control?.now ?? Date.now();
-      return explain({
+    (cluster, signal) =>
+      explain({
         ask: (path) => cluster.get(path, signal),
         topic: topic.name,
         subscription,
         pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
         now: () => nowMs,
-      });
-    },
+      }),
     { everyMs: PERIOD_MS, enabled: backlog > 0 },
   );
   return backlog === 0 || data === undefined || isHarmless(data.reason) ? undefined : data;

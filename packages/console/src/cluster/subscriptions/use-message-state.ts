@@ -4,7 +4,7 @@ import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { keyOf } from "@pulsewire/workbench/topics/positions";
 import { parseTopic, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { useMemo } from "react";
-import { useControl } from "../access/control.ts";
+import { useClusterNow } from "../access/control.ts";
 import { problemOf } from "../access/problem.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 import { useTopic } from "../topics/use-topic.ts";
@@ -47,7 +47,7 @@ export interface Watched {
 
 export function useWatched(topic: TopicRef, subscription: string, { data, error }: Answer<Progress>): Watched {
   const stats = useTopic(topic).data?.stats.subscriptions[subscription];
-  const nowMs = useControl().data?.now ?? Date.now();
+  const nowMs = useClusterNow();
   const stateOf = useMemo(() => {
     if (error !== null) return (): MessageState => ({ kind: "unknown", reason: problemOf(error).message });
     return data && messageStates(data, subscription);

@@ -1,6 +1,6 @@
 import { oldestWaitingTime, readTopic, subscriptionsOf } from "@pulsewire/workbench/topics/contents";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { useControl } from "../access/control.ts";
+import { useClusterNow } from "../access/control.ts";
 import { useAnswer } from "../access/use-answer.ts";
 
 /** The age takes a request for each partition. */
@@ -8,7 +8,7 @@ const PARTITIONS_MAX = 200;
 
 /** Returns the age of a subscription's oldest waiting message in ms, or `undefined` while that is unknown. */
 export function useWaitingAge({ name }: TopicRef, partitions: number, subscription: string): number | undefined {
-  const nowMs = useControl().data?.now ?? Date.now();
+  const nowMs = useClusterNow();
   // The broker reads an entry for each subscription, so all cards share one answer, which is renewed less often.
   const { data, error } = useAnswer(
     ["waiting-times", name, partitions],
