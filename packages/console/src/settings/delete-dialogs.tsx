@@ -1,4 +1,5 @@
 import { counted, formatBytes } from "@pulsewire/runtime/units";
+import { isScalable } from "@pulsewire/workbench/topics/contents";
 import { type DeletionLoss, deletionLoss } from "@pulsewire/workbench/topics/loss";
 import { schemasOf } from "@pulsewire/workbench/topics/schemas";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
@@ -88,7 +89,7 @@ interface DeleteGroupProps {
 interface Group {
   /** The number of namespaces of a tenant, or of topics of a namespace. */
   readonly members: number;
-  readonly topics: number;
+  readonly topics: readonly TopicRef[];
   /** What is lost, or why that is unknown. */
   readonly contents: DeletionLoss | string;
   /** The setting that forbids deleting the members too. */
@@ -102,11 +103,20 @@ async function groupOf(cluster: Cluster, kind: DeleteGroupProps["kind"], name: s
   const needed = [...(kind === "tenant" ? ["forceDeleteTenantAllowed"] : []), "forceDeleteNamespaceAllowed"];
   return {
     members: (kind === "tenant" ? namespaces : topics).length,
-    topics: topics.length,
+    topics,
     contents: await partsOf(cluster, topics).then(deletionLoss, (error) => problemOf(error).message),
     forbiddenBy: needed.find((setting) => String(settings[setting]) === "false"),
     knowsSettings: needed.every((setting) => setting in settings),
   };
+}
+
+/** Names the scalable topics, which the list of topics does not show. */
+function scalableText(topics: readonly TopicRef[]): string {
+  const names = topics.map(({ name }) => name).filter(isScalable);
+  if (names.length === 0) return "";
+  const listed = names.slice(0, 5).join(", ") + (names.length > 5 ? ", …" : "");
+  const remedy = "To delete a scalable topic, pass its name to topics.delete of the admin client.";
+  return ` That includes ${counted(names.length, "scalable topic")}: ${listed}. ${remedy}`;
 }
 
 /** Deletes a tenant or a namespace. */
@@ -118,8 +128,8 @@ export function DeleteGroupDialog({ kind, name, onClose }: DeleteGroupProps): Re
   const describe = ({ members, topics, contents, forbiddenBy, knowsSettings }: Group): Effect => {
     const own = kind === "tenant" ? "Its list of admin roles is" : "Its policies and permissions are";
     if (members === 0) return { text: `It has no ${member}s. ${own} lost.`, change: deletion(name, false) };
-    const inner = kind === "tenant" ? ` with ${counted(topics, "topic")}` : "";
-    const has = `It has ${counted(members, member)}${inner}.`;
+    const inner = kind === "tenant" ? ` with ${counted(topics.length, "topic")}` : "";
+    const has = `It has ${counted(members, member)}${inner}.${scalableText(topics)}`;
     if (forbiddenBy !== undefined) {
       const rule = `this cluster only deletes empty ${kind}s (${forbiddenBy} is false)`;
       return { text: `${has} Delete its ${member}s first: ${rule}.` };

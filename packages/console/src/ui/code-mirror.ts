@@ -12,10 +12,10 @@ const COLOURS = HighlightStyle.define([
 ]);
 
 const LOOK: Extension = EditorView.theme({
-  "&": { fontSize: "12px", minHeight: "120px", maxHeight: "50vh" },
+  "&": { fontSize: "12px", maxHeight: "50vh" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.6", overflow: "auto" },
-  ".cm-content": { caretColor: "var(--text)", padding: "10px 0" },
+  ".cm-content": { caretColor: "var(--text)", minHeight: "120px", padding: "10px 0" },
   ".cm-line": { padding: "0 12px" },
   ".cm-cursor": { borderLeftColor: "var(--text)" },
   ".cm-selectionBackground, &.cm-focused .cm-selectionBackground": { background: "var(--hole) !important" },

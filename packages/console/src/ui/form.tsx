@@ -28,7 +28,7 @@ export function Form({ action, task, verb, title = verb, isLoss = false, buttons
     if (event.key === "Enter" && (isGuarded || (isLoss && event.repeat))) event.preventDefault();
   };
   return (
-    <form className="form" onSubmit={send} onChange={action.dismiss} onKeyDown={guardEnter}>
+    <form className="form" onSubmit={send} onInput={action.dismiss} onKeyDown={guardEnter}>
       {children}
       <div className="row">
         <button

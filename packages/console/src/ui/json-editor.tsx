@@ -21,8 +21,13 @@ export function JsonEditor({ label, value, onChange, mistake }: Field & { label:
     const parent = frame.current as HTMLDivElement;
     // The styles of the editor are in a shadow tree, because the server does not allow pages to add styles to themselves.
     const root = parent.shadowRoot ?? parent.attachShadow({ mode: "open" });
+    const report = (text: string): void => {
+      latest.current.onChange(text);
+      // The editor handles keys such as Backspace itself, so the browser does not report them to the form.
+      parent.dispatchEvent(new Event("input", { bubbles: true }));
+    };
     const opening: Promise<EditorView> = import("./code-mirror.ts").then(({ createEditor }) =>
-      createEditor(root, label, latest.current.value, (text) => latest.current.onChange(text)),
+      createEditor(root, label, latest.current.value, report),
     );
     return () => void opening.then((view) => view.destroy());
   }, [label]);

@@ -1,4 +1,4 @@
-import { conflictWithQuotas, hasOneZeroLimit } from "@pulsewire/workbench/topics/rules";
+import { conflictWithQuotas, hasOneZeroLimit, RETENTION_MINUTES_MAX } from "@pulsewire/workbench/topics/rules";
 import { INCOMPLETE } from "../access/use-preview.ts";
 import {
   appliedPolicy,
@@ -11,8 +11,6 @@ import {
 } from "./policies.ts";
 
 const INT_MAX = 2 ** 31 - 1;
-const isLimit = (value: number, least: number, most: number): boolean =>
-  Number.isInteger(value) && value >= least && value <= most;
 
 /** Returns why Pulsar would reject a value, or misread it. */
 export function mistakeInPolicy<P extends PolicyName>(
@@ -22,10 +20,11 @@ export function mistakeInPolicy<P extends PolicyName>(
   value: PolicyValues[P],
 ): string | undefined {
   const { retention, ttl, sizeQuota, ageQuota }: LevelValues = { [policy]: value };
-  const times = [retention?.retentionTimeInMinutes, ttl, ageQuota?.limitTime].filter((own) => own !== undefined);
+  const minutes = retention?.retentionTimeInMinutes ?? 0;
+  const seconds = ttl ?? ageQuota?.limitTime ?? 0;
   const sizes = [retention && retention.retentionSizeInMB * 2 ** 20, sizeQuota?.limitSize];
-  if ([...times, ...sizes].some(Number.isNaN)) return INCOMPLETE;
-  if (times.some((time) => !isLimit(time, -1, INT_MAX))) return "The time is too long. Choose “unlimited”.";
+  if ([minutes, seconds, ...sizes].some(Number.isNaN)) return INCOMPLETE;
+  if (minutes > RETENTION_MINUTES_MAX || seconds > INT_MAX) return "The time is too long. Choose “unlimited”.";
   if (sizes.some((size = 0) => !Number.isSafeInteger(size))) return "The size is too large. Choose “unlimited”.";
   if (retention && hasOneZeroLimit(retention)) {
     return "Only one limit is 0. Set both to 0 to keep nothing, or choose “unlimited” to ignore one.";

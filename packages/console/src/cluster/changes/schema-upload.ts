@@ -25,17 +25,24 @@ export interface SchemaChoice extends JsonSchemaOptions {
   readonly main: string;
 }
 
-/** Resolves with the schema in a file. Rejects with a `UsageError` or a `NotTextError`. */
+/** Rejects with a `UsageError` if the file is too large, is not a text, or can no longer be read. */
+async function textOf(file: File): Promise<string> {
+  if (file.size > SIZE_MAX_MB * 2 ** 20) throw new UsageError(`${file.name} is larger than ${SIZE_MAX_MB} MB`);
+  try {
+    return decodeText(new Uint8Array(await file.arrayBuffer()), file.name);
+  } catch (cause) {
+    throw new UsageError((cause as Error).message, { cause });
+  }
+}
+
+/** Resolves with the schema in a file. Rejects with a `UsageError`. */
 async function schemaIn(
   files: readonly File[],
   choice: SchemaChoice,
   latest: Definition | undefined,
 ): Promise<Definition> {
   const texts = new Map<string, string>();
-  for (const file of files) {
-    if (file.size > SIZE_MAX_MB * 2 ** 20) throw new UsageError(`${file.name} is larger than ${SIZE_MAX_MB} MB`);
-    texts.set(file.name, decodeText(new Uint8Array(await file.arrayBuffer()), file.name));
-  }
+  for (const file of files) texts.set(file.name, await textOf(file));
   const source = {
     read: (name: string) => texts.get(name) ?? "",
     identify: (name: string) => name,
