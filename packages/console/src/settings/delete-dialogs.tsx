@@ -115,8 +115,8 @@ function scalableText(topics: readonly TopicRef[]): string {
   const names = topics.map(({ name }) => name).filter(isScalable);
   if (names.length === 0) return "";
   const listed = names.slice(0, 5).join(", ") + (names.length > 5 ? ", …" : "");
-  const remedy = "To delete a scalable topic, pass its name to topics.delete of the admin client.";
-  return ` That includes ${counted(names.length, "scalable topic")}: ${listed}. ${remedy}`;
+  const remedy = "You can delete such a topic with topics.delete of the admin client.";
+  return ` It contains ${counted(names.length, "scalable topic")}: ${listed}. ${remedy}`;
 }
 
 /** Deletes a tenant or a namespace. */
@@ -129,10 +129,10 @@ export function DeleteGroupDialog({ kind, name, onClose }: DeleteGroupProps): Re
     const own = kind === "tenant" ? "Its list of admin roles is" : "Its policies and permissions are";
     if (members === 0) return { text: `It has no ${member}s. ${own} lost.`, change: deletion(name, false) };
     const inner = kind === "tenant" ? ` with ${counted(topics.length, "topic")}` : "";
-    const has = `It has ${counted(members, member)}${inner}.${scalableText(topics)}`;
+    const has = `It has ${counted(members, member)}${inner}.`;
     if (forbiddenBy !== undefined) {
       const rule = `this cluster only deletes empty ${kind}s (${forbiddenBy} is false)`;
-      return { text: `${has} Delete its ${member}s first: ${rule}.` };
+      return { text: `${has} Delete its ${member}s first: ${rule}.${scalableText(topics)}` };
     }
     const isCounted = typeof contents !== "string";
     const lost = isCounted ? lossText(contents) : `An unknown number of messages is lost for good: ${contents}`;
@@ -140,7 +140,7 @@ export function DeleteGroupDialog({ kind, name, onClose }: DeleteGroupProps): Re
       ? ""
       : " The console cannot know whether the cluster allows this. By default, it does not.";
     return {
-      text: `${has} ${lost} Schemas, policies and permissions are deleted too, and clients are disconnected.${doubt}`,
+      text: `${has}${scalableText(topics)} ${lost} Schemas, policies and permissions are deleted too, and clients are disconnected.${doubt}`,
       change: isChecked ? deletion(name, true) : undefined,
       loss: isCounted ? lossOf(contents) : "unknown",
     };

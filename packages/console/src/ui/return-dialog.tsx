@@ -85,5 +85,5 @@ function dismissalOf(groups: readonly LetterGroup[], total: number): string {
   const names = [...new Set(groups.map(({ source }) => shortName(source)))];
   const more = names.length > LISTED_MAX ? ` and ${counted(names.length - LISTED_MAX, "other topic")}` : "";
   const topics = `${names.slice(0, LISTED_MAX).join(", ")}${more}`;
-  return `This removes ${counted(total, "dead letter")} from the list, without sending them to ${topics}.`;
+  return `This removes ${counted(total, "dead letter")} from the list, and sends nothing to ${topics}.`;
 }
