@@ -41,7 +41,9 @@ export async function openBrowser(name: BrowserName) {
     /** Presses one key after the other. `\n` is Enter, and `\b` is Backspace. */
     async press(keys: string) {
       const values = [...keys.replaceAll("\n", "\uE007").replaceAll("\b", "\uE003")];
-      const focused = Object.values(await evaluate("document.activeElement"))[0];
+      const focused = Object.values(
+        await evaluate("((own) => own.shadowRoot?.activeElement ?? own)(document.activeElement)"),
+      )[0];
       for (const text of values) await call(`element/${focused}/value`, { text });
     },
     /** Selects the frame of the page, or the page itself again. */

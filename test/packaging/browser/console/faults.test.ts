@@ -9,8 +9,10 @@ import { launchChromium } from "../../../support/chromium.ts";
 import { outputOf } from "../../../support/process.ts";
 import { forSuite } from "../../../support/suite-options.ts";
 import { openPage } from "../open-page.ts";
+import { signIn } from "./check-access.ts";
 import { ConsolePage } from "./console-page.ts";
 import { runCopiedTests } from "./copied-tests.ts";
+import { GUARDED } from "./user.ts";
 
 const OWN_BROKER_DOWN = "The broker that served this page does not answer";
 
@@ -113,6 +115,43 @@ it("keeps the error of a page that cannot be loaded to that page", async () => {
   await view.shows("This page cannot be shown");
   await visit("Faults");
   await button("Add bookie").waitFor();
+});
+
+it("asks for a token, and says that a role may not see the faults", async () => {
+  await using cluster = await startWithControl({ ...GUARDED, consoleControl: true });
+  const { view, page, button } = await open(cluster);
+  await view.shows("This cluster needs a token");
+  await signIn(page, "guest");
+  await view.shows("The list of faults: you do not have the permission");
+  await page.getByRole("main").getByRole("button", { name: "Use another token" }).click();
+  await signIn(page, "admin");
+  await button("Add bookie").waitFor();
+});
+
+it("names the nodes that an active fault was started with", async () => {
+  await using cluster = await startWithControl({ consoleControl: true });
+  const { view, page } = await open(cluster, "manifest.json");
+  const faults = [
+    { id: 1, type: "pauseBroker", fields: {} },
+    { id: 2, type: "slowBookie", fields: { bookie: 1, delayMs: 500 } },
+    { id: 3, type: "fillBookie", fields: { bookie: "127.0.0.1:3183" } },
+    { id: 4, type: "partition", fields: { a: "broker-0", b: "metadata" } },
+    { id: 5, type: "slowMetadata", fields: { delayMs: 500 } },
+  ];
+  const state = await (await fetch(`${cluster.adminUrl}/control/`)).json();
+  await page.route(
+    ({ pathname }) => pathname === "/" || pathname === "/control/",
+    (route) => route.fulfill({ json: { ...state, faults } }),
+  );
+  await view.open("faults");
+  await view.shows("5 active faults");
+  expect(await page.locator(".active-faults li > span").allTextContents()).toEqual([
+    `A broker is paused: ${idsOf(cluster)[0]}`,
+    "A bookie is slow: 127.0.0.1:3182",
+    "A bookie is full: 127.0.0.1:3183",
+    "A connection is cut: broker-0 and metadata",
+    "The metadata store is slow",
+  ]);
 });
 
 it("controls a server that has restarted on the same ports", async () => {

@@ -20,6 +20,11 @@ export interface FormRow {
   readonly outcome: RegExp | readonly [read: (scene: Scene) => Promise<unknown>, expected: unknown];
 }
 
+/** A field that needs its own steps, because it is no plain text, or because only the preview can check it. */
+interface OwnRow extends Pick<FormRow, "needsToken"> {
+  check(scene: Scene): Promise<void>;
+}
+
 const FIELDS = [
   { name: "quantity", type: "int" },
   { name: "amount", type: "double" },
@@ -69,7 +74,75 @@ const editPolicy = (title: string, units: Record<string, string>) => async (scen
   for (const [label, unit] of Object.entries(units)) await scene.user.choose(`${label}: unit`, unit);
 };
 
-export const FORMS: Readonly<Record<string, FormRow>> = {
+async function checkJsonValue(scene: Scene): Promise<void> {
+  const { user } = scene;
+  await openOrder(scene);
+  await user.click("JSON");
+  for (const typed of ["", '{"quantity":1,}']) {
+    await user.typeJson(typed);
+    await user.click("Send message");
+    await user.sees(/not valid JSON.*Nothing was sent/s);
+  }
+  // The editor handles this key itself. The failure must go all the same.
+  await user.typeJson("");
+  await user.seesNo(/Nothing was sent/);
+  await user.typeJson("{}");
+  await user.insertJson('"quantity":-125,"amount":1,"items":[]');
+  assert.equal(await user.textInEditor(), '{"quantity":-125,"amount":1,"items":[]}');
+  await user.click("Send message");
+  await eventually(async () => assert.equal(await sentField("quantity")(scene), -125));
+}
+
+async function checkTrial({ admin, user }: Scene): Promise<void> {
+  await user.open("topic/schema?topic=orders");
+  for (const typed of ['{"type":}', ""]) {
+    await user.typeJson(typed);
+    await user.click("Register…");
+    await user.sees(/not valid JSON.*when all fields are valid/s);
+    await user.click("Cancel");
+  }
+  await user.typeJson("{}");
+  await user.insertJson('"type":"record","name":"A","fields":[]');
+  await user.click("Register…");
+  await user.click("Register the schema");
+  await user.sees(/Registered as version 0/);
+  assert.deepEqual(JSON.parse((await admin.schemas.get("orders")).data), { type: "record", name: "A", fields: [] });
+}
+
+async function checkUpload({ admin, user }: Scene): Promise<void> {
+  await user.open("topic/schema?topic=orders", "Upload a file…");
+  const records = ["Order", "Refund"].map((name) => ({ type: "record", name, fields: FIELDS }));
+  await user.chooseFile("shop.avsc", JSON.stringify(records));
+  await user.type("Record", "Absent\n");
+  await user.sees(/shop\.avsc.*Absent.*Order/);
+  await user.type("Record", "\n");
+  await user.seesNo(/Absent|Computing/);
+  await user.type("Record", "Rd");
+  await user.insert("efun");
+  await user.sees(/schema Refund becomes/);
+  await user.press("\n");
+  await user.sees(/Registered as version 0/);
+  assert.equal(JSON.parse((await admin.schemas.get("orders")).data).name, "Refund");
+}
+
+async function checkSeekTime(scene: Scene): Promise<void> {
+  const { admin, user } = scene;
+  await withMessages(page("topic/subscriptions?topic=orders", "Seek…"))(scene);
+  await user.sees(/\nCancel/);
+  for (const typed of ["11111960", "\b"]) {
+    await user.typeTime("Time", typed);
+    await user.press("\n");
+    await user.seesMistake("Time", /since 1970/);
+  }
+  // The year lies between the day and the hour, and is invalid until its last digit.
+  await user.typeTime("Time", "12252999");
+  assert.match(String(await user.textIn("Time")), /^2999-12-25T/);
+  await user.sees(/never receive 12 entries/);
+  await user.click("Move the subscription");
+  await eventually(async () => assert.equal((await admin.topics.stats("orders")).subscriptions.billing?.msgBacklog, 0));
+}
+
+export const FORMS: Readonly<Record<string, FormRow | OwnRow>> = {
   "a whole number of a message": {
     open: openOrder,
     label: "quantity",
@@ -296,9 +369,14 @@ export const FORMS: Readonly<Record<string, FormRow>> = {
     outcome: /\{"n":11\}/,
   },
   "the search for topics": { open: page(""), label: "Part of the name", text: "absent", outcome: /contains “absent”/ },
+  "a value as JSON": { check: checkJsonValue },
+  "the definition of a schema": { check: checkTrial },
+  "the record of an uploaded schema": { check: checkUpload },
+  "the time of a seek": { check: checkSeekTime },
 };
 
-export async function checkForm(row: FormRow, scene: Scene): Promise<void> {
+export async function checkForm(row: FormRow | OwnRow, scene: Scene): Promise<void> {
+  if ("check" in row) return row.check(scene);
   const { label, invalid, emptied, text, button, outcome } = row;
   const { user } = scene;
   const send = (): Promise<void> => (button === "Send message" ? user.click(button) : user.press("\n"));

@@ -7,6 +7,7 @@ import { type KeySharedPolicy, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startCluster } from "@pulsewire/server";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { startWithControl } from "../../../../packages/server/src/start/start-cluster.ts";
 import { root } from "../../../support/bundle.ts";
 import { launchChromium } from "../../../support/chromium.ts";
 import { outputOf } from "../../../support/process.ts";
@@ -189,6 +190,69 @@ it("moves a subscription to its start although the unused time is incomplete", a
   await page.getByRole("radio").first().check();
   await button("Move the subscription").click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
+});
+
+it("proposes and judges the time of a seek by the cluster's clock", async () => {
+  await using cluster = await startWithControl({ consoleControl: true, controlPort: 0 });
+  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
+  await new PulsarAdmin({ serviceUrl: cluster.adminUrl }).subscriptions.create("orders", "billing");
+  await client.send("orders", "a day old");
+  await client.close();
+  await fetch(`${cluster.controlUrl}/time`, { method: "POST", body: JSON.stringify({ advanceMs: 86_400_000 }) });
+  const view = new ConsolePage(await openPage(browser(), { timezoneId: "UTC" }), cluster);
+  await view.open("topic/subscriptions?topic=orders");
+  await view.shows("Cluster time");
+  await view.page.getByRole("button", { name: "Seek…" }).click();
+  const proposedMs = Date.parse(`${await view.page.getByLabel("Time", { exact: true }).inputValue()}Z`);
+  expect(Math.round((proposedMs - Date.now()) / 3_600_000)).toBe(24);
+  await view.shows("Consumers never receive 1 entry");
+  expect(await view.page.getByText("Messages that arrive later go too").count()).toBe(0);
+});
+
+it("names the scalable topics that keep a namespace from being deleted", async () => {
+  const { admin, view, button } = await start();
+  await admin.namespaces.create("public/web");
+  await admin.request("PUT", "/admin/v2/scalable/public/web/clicks", { body: {} });
+  await view.open("namespace?namespace=public/web");
+  await button("Delete namespace…").click();
+  await view.shows(/1 scalable topic: topic:\/\/public\/web\/clicks\..*topics\.delete/);
+  await admin.topics.delete("topic://public/web/clicks");
+  await view.shows("It has no topics.");
+});
+
+it("keeps the question about a move of the time in sight when the window gets narrow", async () => {
+  await using cluster = await startWithControl({ consoleControl: true });
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  await view.page.route(/admin\/v2\/tenants/, (route) => route.fulfill({ status: 500, json: { reason: "No store" } }));
+  await view.open("capacity");
+  await view.page.getByRole("button", { name: "+1 day" }).click();
+  await view.shows("Move the time: +1 day");
+  await view.page.setViewportSize({ width: 390, height: 800 });
+  await view.page.getByRole("button", { name: "Cancel" }).click();
+});
+
+it("rejects a schema file that is not UTF-8", async () => {
+  const { view, page, button } = await start();
+  await view.open("topic/schema?topic=orders");
+  await button("Upload a file…").click();
+  const buffer = Buffer.from('{"doc":"Größe"}', "latin1");
+  await page.getByLabel(/^Files/).setInputFiles({ name: "order.avsc", mimeType: "text/plain", buffer });
+  await view.shows(/^order\.avsc, line 1 is not UTF-8 text/);
+  expect(await button("Register the schema").isDisabled()).toBe(true);
+});
+
+it("accepts the longest retention that Pulsar can compute, and no longer one", async () => {
+  const { view, page, button } = await start();
+  await view.open("namespace?namespace=public/default");
+  await button("Edit Retention").click();
+  await page.getByLabel("Time: unit").selectOption("minutes");
+  await page.getByLabel("Size: unit").selectOption("unlimited");
+  await page.getByLabel("Time", { exact: true }).fill("35791395");
+  await view.shows("The time is too long.");
+  await page.keyboard.press("Backspace");
+  await page.keyboard.type("4");
+  await button("Save").click();
+  await view.shows("Done.");
 });
 
 it("shows a large JSON number as a number", async () => {

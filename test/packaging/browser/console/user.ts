@@ -32,7 +32,7 @@ export const authenticator = {
   },
 };
 
-const GUARDED = { authenticator, settings: { authorizationEnabled: true, superUserRoles: ["admin"] } };
+export const GUARDED = { authenticator, settings: { authorizationEnabled: true, superUserRoles: ["admin"] } };
 
 /** Runs steps on a new cluster, which has the topic `orders` with the subscription `billing`. */
 export async function inScene(
@@ -50,6 +50,7 @@ export async function inScene(
 }
 
 const fieldAt = (label: string): string => `(//*[@aria-label="${label}" or @id=//label[.="${label}"]/@for])[1]`;
+const EDITOR = 'document.querySelector(".editor")?.shadowRoot?.querySelector("[contenteditable]")';
 const buttonAt = (name: string, region = ""): string =>
   `(${region && `//*[@aria-label="${region}"]`}//*[self::button or self::label][starts-with(., "${name}") or @aria-label="${name}"][not(@disabled)])[last()]`;
 const elementAt = (xpath: string): string =>
@@ -116,6 +117,45 @@ export class User {
     await this.press(keys);
   }
 
+  /** Empties the JSON editor, and types a text. */
+  async typeJson(keys: string): Promise<void> {
+    await eventually(async () => assert(await this.#driver.evaluate(`Boolean(${EDITOR})`), "The page lacks an editor"));
+    await this.#driver.clickAt('//*[@class="editor"]');
+    await this.#command({ key: "a", [process.platform === "darwin" ? "metaKey" : "ctrlKey"]: true });
+    await this.press(`\b${keys}`);
+  }
+
+  /** Types before the last character of the JSON editor. */
+  async insertJson(keys: string): Promise<void> {
+    await this.#command({ key: "ArrowLeft" });
+    await this.press(keys);
+  }
+
+  async #command(key: object): Promise<void> {
+    await this.#driver.evaluate(`${EDITOR}.dispatchEvent(new KeyboardEvent("keydown", ${JSON.stringify(key)}))`);
+  }
+
+  textInEditor(): Promise<unknown> {
+    return this.#driver.evaluate(`${EDITOR}.textContent`);
+  }
+
+  /** Types into the parts of a field for times, starting with the month. */
+  async typeTime(label: string, keys: string): Promise<void> {
+    await this.#driver.evaluate(`document.activeElement.blur(), ${elementAt(fieldAt(label))}.focus()`);
+    await this.press(keys);
+  }
+
+  /** Chooses a file in the open dialog. */
+  async chooseFile(name: string, text: string): Promise<void> {
+    const input = 'document.querySelector("dialog [type=file]")';
+    await eventually(async () => assert(await this.#driver.evaluate(`${input} !== null`), "No dialog takes a file"));
+    await this.#driver.evaluate(`((input, transfer) => {
+      transfer.items.add(new File([${JSON.stringify(text)}], "${name}"));
+      input.files = transfer.files;
+      input.dispatchEvent(new Event("change", { bubbles: true }));
+    })(${input}, new DataTransfer())`);
+  }
+
   async press(keys: string): Promise<void> {
     await this.#driver.press(keys);
   }
@@ -135,6 +175,11 @@ export class User {
 
   async sees(pattern: RegExp): Promise<void> {
     await eventually(async () => assert.match(String(await this.#driver.evaluate("document.body.innerText")), pattern));
+  }
+
+  async seesNo(pattern: RegExp): Promise<void> {
+    const text = async (): Promise<string> => String(await this.#driver.evaluate("document.body.innerText"));
+    await eventually(async () => assert.doesNotMatch(await text(), pattern));
   }
 
   /** Waits until the open dialog can be confirmed, if there is one. */
