@@ -38,9 +38,14 @@ export async function openBrowser(name: BrowserName) {
     text,
     open: (url: string) => call("url", { url }),
     clickAt: (xpath: string) => act(xpath, "click"),
-    /** Presses one key after the other. `\n` is Enter, and `\b` is Backspace. */
+    /** Presses one key after the other. `\n` is Enter, `\b` is Backspace, and `→` is the right arrow. */
     async press(keys: string) {
-      const values = [...keys.replaceAll("\n", "\uE007").replaceAll("\b", "\uE003")];
+      const values = [...keys.replaceAll("\n", "\uE007").replaceAll("\b", "\uE003").replaceAll("→", "\uE014")];
+      if (await evaluate('document.activeElement.type === "datetime-local"')) {
+        // Keys that are sent to the element would each go to the first part of the time.
+        const actions = values.flatMap((value) => ["keyDown", "keyUp"].map((type) => ({ type, value })));
+        return void (await call("actions", { actions: [{ type: "key", id: "keyboard", actions }] }));
+      }
       const focused = Object.values(
         await evaluate("((own) => own.shadowRoot?.activeElement ?? own)(document.activeElement)"),
       )[0];

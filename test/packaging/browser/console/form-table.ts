@@ -129,14 +129,14 @@ async function checkSeekTime(scene: Scene): Promise<void> {
   const { admin, user } = scene;
   await withMessages(page("topic/subscriptions?topic=orders", "Seek…"))(scene);
   await user.sees(/\nCancel/);
-  for (const typed of ["11111960", "\b"]) {
+  for (const typed of ["→→1960", "\b"]) {
     await user.typeTime("Time", typed);
     await user.press("\n");
     await user.seesMistake("Time", /since 1970/);
   }
   // The year lies between the day and the hour, and is invalid until its last digit.
-  await user.typeTime("Time", "12252999");
-  assert.match(String(await user.textIn("Time")), /^2999-12-25T/);
+  await user.typeTime("Time", "1→→2999");
+  assert.match(String(await user.textIn("Time")), /^2999-01-/);
   await user.sees(/never receive 12 entries/);
   await user.click("Move the subscription");
   await eventually(async () => assert.equal((await admin.topics.stats("orders")).subscriptions.billing?.msgBacklog, 0));

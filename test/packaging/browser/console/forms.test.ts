@@ -23,6 +23,8 @@ beforeAll(async () => {
 });
 const browser = forSuite(launchChromium);
 
+const NAMED_KEYS: Readonly<Record<string, string>> = { "\b": "Backspace", "→": "ArrowRight" };
+
 async function openDriver(): Promise<Driver> {
   const page = await openPage(browser());
   return {
@@ -30,7 +32,8 @@ async function openDriver(): Promise<Driver> {
     evaluate: (expression) => page.evaluate(expression),
     clickAt: (xpath) => page.locator(`xpath=${xpath}`).click(),
     async press(keys) {
-      for (const key of keys) await (key === "\b" ? page.keyboard.press("Backspace") : page.keyboard.type(key));
+      for (const key of keys)
+        await (key in NAMED_KEYS ? page.keyboard.press(NAMED_KEYS[key]) : page.keyboard.type(key));
     },
   };
 }

@@ -11,7 +11,7 @@ export interface Driver {
   evaluate(expression: string): Promise<unknown>;
   /** Clicks an element, once it exists. */
   clickAt(xpath: string): Promise<unknown>;
-  /** Presses one key after the other. `\n` is Enter, and `\b` is Backspace. */
+  /** Presses one key after the other. `\n` is Enter, `\b` is Backspace, and `→` is the right arrow. */
   press(keys: string): Promise<unknown>;
 }
 
