@@ -69,12 +69,14 @@ export interface FaultInfo {
   /** Ends the fault with `DELETE /faults/<id>`. Missing for an event that has ended already. */
   readonly id?: number;
   readonly type: string;
+  /** The other fields of the request, such as the node. Missing for an event that has ended already. */
+  readonly fields?: Fields;
   /** Number of commands that the fault has affected. Missing for faults of nodes. */
   readonly hits?: number;
 }
 
 interface FaultRecord {
-  readonly active: Map<number, { type: string; fault: Fault }>;
+  readonly active: Map<number, { type: string; fields: Fields; fault: Fault }>;
   readonly steps: FaultStep[];
 }
 
@@ -130,7 +132,7 @@ export class NamedFaults {
       return { type: name };
     }
     const id = ++this.#lastId;
-    record.active.set(id, { type: name, fault });
+    record.active.set(id, { type: name, fields, fault });
     this.note({ type: name, fields, id }, record);
     return this.#infoOf(id);
   }
@@ -163,12 +165,12 @@ export class NamedFaults {
   }
 
   #infoOf(id: number): FaultInfo {
-    const { type, fault } = this.#existing(id);
+    const { type, fields, fault } = this.#existing(id);
     const { hits } = fault as Partial<CommandFault>;
-    return hits === undefined ? { id, type } : { id, type, hits };
+    return hits === undefined ? { id, type, fields } : { id, type, fields, hits };
   }
 
-  #existing(id: number): { type: string; fault: Fault } {
+  #existing(id: number): { type: string; fields: Fields; fault: Fault } {
     const found = this.#record.active.get(id);
     if (found === undefined) throw new AdminError(404, `Fault ${id} does not exist`);
     return found;

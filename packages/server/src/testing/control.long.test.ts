@@ -115,7 +115,7 @@ describe("the control API", () => {
     await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
     const producer = await client.createProducer({ topic: "orders" });
     const { body: fault } = await request("POST", "/faults", { type: "failNextSend", count: 2, message: "full" });
-    expect(fault).toEqual({ id: 1, type: "failNextSend", hits: 0 });
+    expect(fault).toEqual({ id: 1, type: "failNextSend", fields: { count: 2, message: "full" }, hits: 0 });
     const waiting = request("POST", "/wait", { until: "hits", fault: fault.id, atLeast: 2 });
     await expect(producer.send("a")).rejects.toThrow("full");
     await expect(producer.send("b")).rejects.toThrow("full");
@@ -124,8 +124,8 @@ describe("the control API", () => {
     expect(await request("POST", "/faults", { type: "disconnectClients" })).toMatchObject({ status: 201 });
     await request("POST", "/faults", { type: "slowMetadata", delayMs: 1 });
     expect((await request("GET", "/faults")).body).toEqual([
-      { id: 1, type: "failNextSend", hits: 2 },
-      { id: 2, type: "slowMetadata" },
+      { id: 1, type: "failNextSend", fields: { count: 2, message: "full" }, hits: 2 },
+      { id: 2, type: "slowMetadata", fields: { delayMs: 1 } },
     ]);
     await request("DELETE", "/faults/1");
     await request("DELETE", "/faults");
