@@ -191,7 +191,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
   const options: ResolvedOptions = { ...given, metadataFor, ...(log && loggedCallbacks(log, given)) };
   const folder = await openFolder(options, runtime);
   const metadata = folder?.metadata ?? createMemoryMetadata({ clock, image: options.from?.metadata });
-  const session = metadata.session();
+  const session = faults.sharedMetadata(metadata.session());
   const directory = new BrokerDirectory<Broker>(runtime.clock);
   const policyEvents = new PolicyEventLog({
     clusterName: options.clusterName,

@@ -131,6 +131,14 @@ export class ClusterFaultControl implements ClusterFaults {
   }
 
   /**
+   * Wraps the cluster's own metadata session, which holds the tenants, namespaces and policies of all brokers. It belongs
+   * to no node, so only the faults of the store affect it. Only the cluster calls this method.
+   */
+  sharedMetadata(session: MetadataStore): MetadataStore {
+    return gatedMetadata(session, { gate: new NodeGate("cluster"), links: this.#links, clock: this.#delayClock });
+  }
+
+  /**
    * Rejects all further faults. Also resumes all paused nodes, because a paused one cannot stop. Only the cluster calls
    * this method, when it stops.
    */
