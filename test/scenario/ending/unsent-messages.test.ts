@@ -20,6 +20,7 @@ async function startResting() {
   const s = await start();
   await s.t.admin.topics.createPartitioned("notes", 3);
   const { partition } = await s.done(s.client.send(notes, "a", { key: "k" }));
+  await s.done(s.client.send("other", "a"));
   await Promise.all([s.t.admin.namespaces.unload("public/default"), s.t.time.advance(5000)]);
   return { ...s, partition: `notes-partition-${partition}` };
 }
@@ -236,6 +237,25 @@ describe("a close without drain", () => {
     waking.release();
     expect((await s.done(Promise.all([sent, closing])))[0]).toBe(backlog === 0 ? "resolved" : "AlreadyClosed");
     expect((await s.t.admin.topics.stats("jobs")).subscriptions.s.msgBacklog).toBe(backlog);
+  });
+
+  it.each([
+    ["its own", notes],
+    ["another", "other"],
+  ])("keeps a consumer open for a slow partition after one of %s topic has woken", async (_, topic) => {
+    const s = await startResting();
+    const finish = await keepBusy(s);
+    const slow = s.t.cluster.faults.commands.hold("PRODUCER", { topic: s.partition });
+    s.t.cluster.faults.commands.delay("PRODUCER", 200);
+    const sent = Promise.all([s.client.send(notes, "b", { key: "k" }), s.client.send(topic, "c", { key: "a" })]);
+    void sent.then(finish);
+    await s.t.time.advance(50);
+    const closing = s.client.close();
+    await s.t.time.advance(2000);
+    slow.release();
+    const [[first, second]] = await s.done(Promise.all([sent, closing]));
+    expect(second.partition).not.toBe(first.partition);
+    expect((await s.t.admin.topics.stats("jobs")).subscriptions.s.msgBacklog).toBe(0);
   });
 
   it("does not wait for a waking partition without a message", async () => {

@@ -1,5 +1,6 @@
 import { CommandType } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
+import { stringSchema } from "../index.ts";
 import { type Fixture, isSettled, outcome, startFixture } from "../testing/fixture.ts";
 import type { TableView } from "./table-view.ts";
 import type { TableViewOptions } from "./table-view-options.ts";
@@ -70,6 +71,33 @@ describe("a table view", () => {
     await put("c", "4");
     expect([text("c"), view.has("c"), view.has("d"), [...view].length]).toEqual(["4", true, false, 3]);
     expect(broker.of(CommandType.SUBSCRIBE)[0]?.readCompacted).toBe(true);
+  });
+
+  it.each([
+    ["the later message of one partition, although its producer's clock lags", [0, 9], [0, 3], "second"],
+    ["the newer message of two partitions, although it arrives first", [0, 9], [1, 3], "first"],
+    ["the newer message of two partitions", [0, 3], [1, 9], "second"],
+  ])("keeps %s", async (_, first, second, kept) => {
+    const { client, broker, settle } = await startFixture();
+    broker.on(CommandType.PARTITIONED_METADATA, ({ requestId, topic }, connection) => {
+      const body = { requestId, partitions: topic.endsWith("/t") ? 2 : 0, response: 0 };
+      connection.send({ type: CommandType.PARTITIONED_METADATA_RESPONSE, body });
+      return true;
+    });
+    broker.on(CommandType.GET_LAST_MESSAGE_ID, ({ requestId }, connection) => {
+      const lastMessageId = { ledgerId: 1, entryId: -1 };
+      connection.send({ type: CommandType.GET_LAST_MESSAGE_ID_RESPONSE, body: { requestId, lastMessageId } });
+      return true;
+    });
+    const view = await client.createTableView({ topic: "t", schema: stringSchema() });
+    const consumers = broker.of(CommandType.SUBSCRIBE);
+    for (const [entryId, [partition, publishTime]] of [first, second].entries()) {
+      const { consumerId } = consumers.find(({ topic }) => topic.endsWith(`-${partition}`));
+      const texts = [entryId === 0 ? "first" : "second"];
+      broker.deliver({ consumerId, entryId, texts, metadata: { partitionKey: "a", publishTime } });
+      await settle();
+    }
+    expect(view.get("a")).toBe(kept);
   });
 
   it("removes a key after a message without a payload", async () => {
