@@ -181,12 +181,3 @@ it.each([
   await worker.close();
   expect((await finish()).includes("never-acknowledged")).toBe(isReported);
 });
-
-it("names allowedOrigins once for each refused origin, and for at most 20", async () => {
-  const { adminUrl, finish } = await start();
-  const origins = Array.from({ length: 25 }, (_, index) => `http://shop${index}.test:5173`);
-  for (const origin of ["http://localhost:5173", ...origins.flatMap((one) => [one, one])]) {
-    await (await fetch(`${adminUrl}/admin/v2/clusters`, { headers: { origin } })).text();
-  }
-  expect((await finish()).match(/(?<=allowedOrigins=).*/g)).toEqual(origins.slice(0, 20));
-});

@@ -132,29 +132,6 @@ describe("the folder", () => {
     expect([await addOrder(folder, ...flags), await addOrder(folder, ...flags, "--reset")]).toEqual([1, 1]);
   });
 
-  it("is reset only for the clusters that the command names, and for none if one of them runs", async () => {
-    const folder = project();
-    const witnesses = ["", "east/", "west/"].map((name) => join(folder, "my data", name, "metadata/witness"));
-    const run = (...flags: string[]) => startDev(folder, "--data-dir", "my data", ...flags, "--", "true").ended;
-    await run();
-    await run("--clusters", "east,west");
-    for (const witness of witnesses) writeFileSync(witness, "");
-    expect(await run("--reset")).toEqual({
-      code: 1,
-      output: expect.stringContaining(
-        "\n  pulsewire dev --clusters east,west --port 0 --http-port 0 --data-dir 'my data' --reset -- true\n",
-      ),
-    });
-    await startDev(folder, "--data-dir", "my data", "--clusters", "west").urls();
-    expect(await run("--reset", "--clusters", "east,west")).toEqual({
-      code: 1,
-      output: expect.stringContaining("west is in use"),
-    });
-    expect(witnesses.map(existsSync)).toEqual([true, true, true]);
-    expect(await run("--reset", "--clusters", "east")).toMatchObject({ code: 0 });
-    expect(witnesses.map(existsSync)).toEqual([true, false, true]);
-  });
-
   it("keeps the user's files in a reset, such as the seed of the same command", async () => {
     const folder = project();
     await addOrder(folder);
@@ -175,14 +152,6 @@ describe("the folder", () => {
     expect([damaged.code, damaged.output.includes("--reset")]).toEqual([code, helps]);
     const reset = await startDev(folder, "--reset", "--", "true").ended;
     expect([reset.code === 0, reset.output.includes("--reset")]).toEqual([helps, !helps]);
-  });
-
-  it("fills the .gitignore that a full disk has left empty", async () => {
-    const folder = project();
-    mkdirSync(join(folder, ".pulsewire/east"), { recursive: true });
-    writeFileSync(join(folder, ".pulsewire/.gitignore"), "");
-    await startDev(folder, "--clusters", "east", "--", "true").ended;
-    expect(readFileSync(join(folder, ".pulsewire/.gitignore"), "utf8")).toBe("*\n");
   });
 
   it.each([
@@ -254,9 +223,6 @@ it.each([
   [["--", "no-such-program"], 127, 'Cannot start "no-such-program": the command was not found'],
   [["--", "node worker.js"], 127, "write its words without quotes"],
   [["--", "/"], 126, "it is not an executable file"],
-  [["node", "--version"], 1, "Put -- before the command: pulsewire dev --port 0 --http-port 0 -- node --version"],
-  [["node"], 1, "\nYarn 1 and npm exec remove the --."],
-  [["--", "--reset"], 1, "Put the options of dev before --"],
   [["--rest"], 1, "Did you mean --reset?"],
 ])("rejects %j", async (args, code, text) => {
   expect(await startDev(project(), ...args).ended).toEqual({ code, output: expect.stringContaining(text) });

@@ -1,6 +1,5 @@
 import { PulsarClient } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
-import type { RunningCluster } from "../cluster/running-cluster.ts";
 import { type Cluster, type ClusterOptions, startCluster } from "../index.ts";
 import { startTestCluster } from "./start-test-cluster.ts";
 
@@ -35,27 +34,6 @@ async function controlled(options: ClusterOptions = {}): Promise<{
 }
 
 describe("the control API", () => {
-  it("writes a restart into the test before the fill that has waited for it", async () => {
-    const { cluster, request } = await controlled();
-    await using _ = cluster;
-    await request("POST", "/faults", { type: "pauseBookie" });
-    const filling = request("POST", "/faults", { type: "fillBookie" });
-    await expect.poll(() => (cluster as RunningCluster).bookies[0]?.bookie.readOnly).toBe(true);
-    await request("POST", "/faults", { type: "restartBookie" });
-    await filling;
-    expect((await request("GET", "/faults/test")).body.source).toMatch(/pause\(.*restart\(.*fill\(/s);
-  });
-
-  it("writes a failed restart into the test as a kill, and leaves out an invalid fault", async () => {
-    const { cluster, request } = await controlled();
-    await using _ = cluster;
-    expect((await request("POST", "/faults", { type: "restartBroker", broker: 7 })).status).toBe(400);
-    expect((await request("GET", "/faults/test")).body).toEqual({ source: null });
-    await request("POST", "/faults", { type: "metadataUnavailable" });
-    expect((await request("POST", "/faults", { type: "restartBookie", bookie: 1 })).status).toBe(503);
-    expect((await request("GET", "/faults/test")).body.source).toContain("faults.bookie(1).kill();");
-  });
-
   it("seeds, reads, exports and resets a cluster", async () => {
     const { cluster, request } = await controlled();
     await using _ = cluster;

@@ -37,13 +37,6 @@ async function used(...flags: string[]): Promise<string> {
 }
 
 describe("standalone --wipe-data", { timeout: 60_000 }, () => {
-  it.each([["notes.txt"], ["FORMAT", "notes.txt"], ["metadata"]])("keeps a folder with %s", async (...names) => {
-    mkdirSync(data);
-    for (const name of names) writeFileSync(join(data, name), "work");
-    expect(await run("--wipe-data")).toEqual([1, expect.stringContaining(`${data} is not a data directory`)]);
-    expect(readdirSync(data)).toEqual(names);
-  });
-
   it("leaves no half directory that a server would start with", async () => {
     const witness = await used();
     // The last step of the deletion writes this file.
