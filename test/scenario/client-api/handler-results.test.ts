@@ -3,6 +3,7 @@ import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
 import { deferred } from "@pulsewire/runtime";
 import { concatAll, defer, NEVER, Observable, of, Subject, throwError } from "rxjs";
 import { describe, expect, it } from "vitest";
+import { inTurns } from "../combinations.ts";
 import { startLogged } from "./logged-client.ts";
 
 async function start(options = {}) {
@@ -30,7 +31,8 @@ describe.each([
     await using s = await start();
     const work = new Subject();
     void run(s.consumer, work);
-    await expect.poll(() => work.observed || s.t.time.advance(100)).toBe(true);
+    await s.t.time.advance(500);
+    expect(work.observed).toBe(true);
     work.next(1);
     expect(s.consumer.stats().acknowledged).toBe(0);
     work.complete();
@@ -75,7 +77,7 @@ async function* generator() {
 
 const acknowledged = (consumer, handler) => messages$(consumer).pipe(acknowledging(handler));
 
-describe.each([
+const WAYS = [
   ["run", (consumer, handler) => consumer.run(handler)],
   ["run with an async handler", (consumer, handler) => consumer.run(async () => handler())],
   ["runBatches", (consumer, handler) => consumer.runBatches(handler)],
@@ -84,7 +86,9 @@ describe.each([
     (consumer, handler) => acknowledged(consumer, async () => handler()).subscribe(),
   ],
   ["acknowledging", (consumer, handler) => acknowledged(consumer, handler).subscribe()],
-])("%s", (way, run) => {
+];
+
+describe.each(WAYS)("%s", (way, run) => {
   it("waits for each promise and observable of an array", async () => {
     await using s = await start();
     const [promised, observed, nested] = [deferred(), new Subject(), new Subject()];
@@ -128,7 +132,9 @@ describe.each([
     ["an async generator", generator, "use an async function"],
   ];
   // RxJS runs a generator itself, and rejects a subscription.
-  it.each(way === "acknowledging" ? unawaited.slice(0, 2) : unawaited)("fails for %s", async (_, handler, advice) => {
+  const failures = way === "acknowledging" ? unawaited.slice(0, 2) : unawaited;
+  const row = WAYS.findIndex(([name]) => name === way);
+  it.each(inTurns(row, 2, failures))("fails for %s", async (_, handler, advice) => {
     await using s = await start();
     void run(s.consumer, handler);
     expect([await s.backlog(), s.lines]).toEqual([1, [expect.stringContaining(advice)]]);

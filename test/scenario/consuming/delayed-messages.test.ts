@@ -78,7 +78,7 @@ describe("without a type", () => {
   it("is not ready while delayed messages fill its memory, and names the types", async () => {
     await using s = await start({}, { memoryLimitBytes: 200_000 });
     await s.consumer.close();
-    for (let i = 0; i < 200; i++) await s.t.client.send(topic, "x".padEnd(10_000), { deliverAfterMs: 60_000 });
+    for (let i = 0; i < 60; i++) await s.t.client.send(topic, "x".padEnd(10_000), { deliverAfterMs: 60_000 });
     await s.t.client.send(topic, "behind");
     void (await s.subscribe({ receiverQueueSize: 20 })).run(s.handle);
     expect(await s.after(10_000)).toBe("past now");

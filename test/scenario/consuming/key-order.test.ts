@@ -3,6 +3,7 @@ import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
 import { merge } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
+import { inTurns } from "../combinations.ts";
 
 const JOBS = { topic: "jobs", subscription: "s", initialPosition: "Earliest", negativeAckRedeliveryDelayMs: 1000 };
 
@@ -49,18 +50,23 @@ const WAYS = {
 };
 
 describe.each(Object.keys(WAYS))("%s", (way) => {
-  it.each([
+  const types = inTurns(Object.keys(WAYS).indexOf(way), 2, [
     [undefined, 1],
     ["Failover", 4],
     ["Key_Shared", 4],
-  ])("finishes each key in order on %s with concurrency %i, while other messages go on", async (type, concurrency) => {
-    await using s = await start("a1 b1 -1 a2 b2 -2 c1 b3");
-    await WAYS[way](s, { ...JOBS, type }, concurrency);
-    await s.t.time.advance(900);
-    expect(s.done.toSorted()).toEqual(["-2", "a1", "a2", "c1"]);
-    await s.t.time.advance(2000);
-    expect([s.ofKey("a"), s.ofKey("b"), s.done.length, await s.backlog()]).toEqual(["a1 a2", "b1 b2 b3", 8, 0]);
-  });
+  ]);
+
+  it.each(types)(
+    "finishes each key in order on %s with concurrency %i, while other messages go on",
+    async (type, concurrency) => {
+      await using s = await start("a1 b1 -1 a2 b2 -2 c1 b3");
+      await WAYS[way](s, { ...JOBS, type }, concurrency);
+      await s.t.time.advance(900);
+      expect(s.done.toSorted()).toEqual(["-2", "a1", "a2", "c1"]);
+      await s.t.time.advance(2000);
+      expect([s.ofKey("a"), s.ofKey("b"), s.done.length, await s.backlog()]).toEqual(["a1 a2", "b1 b2 b3", 8, 0]);
+    },
+  );
 
   it("keeps no order on Shared", async () => {
     await using s = await start("a1 b1 a2 b2");

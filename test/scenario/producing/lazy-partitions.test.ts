@@ -18,8 +18,9 @@ describe("a lazily started partition, while it opens,", () => {
     ["ProducerQueueIsFull", { maxPendingMessages: 2 }, {}],
     ["MemoryBufferIsFull", {}, { memoryLimitBytes: 2 }],
   ])("refuses the messages beyond its limit with %s", async (code, options, clientOptions) => {
-    const { producer, opening, done, stored } = await withLazyPartition(options, clientOptions);
+    const { t, producer, opening, done, stored } = await withLazyPartition(options, clientOptions);
     const [a, b, c] = ["a", "b", "c"].map((text) => outcome(producer.send(text)));
+    await t.time.advance(5000);
     expect([await c, producer.stats().pendingMessages]).toEqual([code, 2]);
     opening.release();
     await done(Promise.all([a, b]));

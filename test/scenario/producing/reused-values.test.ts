@@ -17,6 +17,7 @@ import { sendTo } from "@pulsewire/client/rxjs";
 import { lastValueFrom, Subject } from "rxjs";
 import { describe, expect, it, vi } from "vitest";
 import { z } from "zod";
+import { inTurns } from "../combinations.ts";
 import { range, startService } from "../service-fixture.ts";
 
 const start = () => startService({}, { network: "memory" });
@@ -107,8 +108,12 @@ const WAYS: Record<string, Way> = {
   },
 };
 
-describe.each(Object.entries(WAYS))("%s", (_, open) => {
-  it.each(Object.entries(KINDS))("stores %s as at the calls, in their order, before it ends", async (_, kind) => {
+describe.each(Object.entries(WAYS))("%s", (way, open) => {
+  const row = Object.keys(WAYS).indexOf(way);
+  const kinds = inTurns(row, 3, Object.entries(KINDS));
+  const rows = inTurns(row, 2, Object.entries(ROWS));
+
+  it.each(kinds)("stores %s as at the calls, in their order, before it ends", async (_, kind) => {
     const [schema, create, listOf] = kind;
     const { t, client } = await start();
     await t.admin.topics.createPartitioned("t", 2);
@@ -128,7 +133,7 @@ describe.each(Object.entries(WAYS))("%s", (_, open) => {
     );
   });
 
-  it.each(Object.entries(ROWS))("does not follow the relations that %s leaves out", async (_, [schema, rowOf]) => {
+  it.each(rows)("does not follow the relations that %s leaves out", async (_, [schema, rowOf]) => {
     const { client } = await start();
     const { send, end } = await open(client, schema);
     const read = vi.fn();

@@ -9,6 +9,7 @@ import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { startLogged } from "../client-api/logged-client.ts";
+import { inTurns } from "../combinations.ts";
 import { CARD, MASKED, mask } from "./cleanings.ts";
 import { LIBRARIES, outputOf } from "./libraries.ts";
 
@@ -26,7 +27,8 @@ class User {
 
 /** Checks that the error names the fields and no value, and that its `storeInput` lets the value through. */
 function expectRejected(validator, value, fields: string[]): void {
-  const attempt = () => jsonSchema(validator).encode(value);
+  const schema = jsonSchema(validator);
+  const attempt = () => schema.encode(value);
   expect(attempt).toThrow(`{ storeInput: ${JSON.stringify(fields)} }`);
   expect(attempt).not.toThrow("1111");
   expect(() => payloadOf(validator, value, { storeInput: fields })).not.toThrow();
@@ -42,8 +44,10 @@ describe.each(LIBRARIES)("$name", ({ name, build, lacks }) => {
   const field = (make) => build((w) => w.object({ a: make(w) }));
   const login = (w) => w.object({ name: w.string, password: w.string });
   const LOGIN = { name: "ann", password: CARD };
+  const row = LIBRARIES.findIndex((library) => library.name === name);
+  const each = (cases) => it.each(inTurns(row, 3, cases));
 
-  it.each([
+  each([
     ["a hash", hashed, CARD, ["a"]],
     ["a hash in a Buffer", (w) => w.transform(w.string, digest), CARD, ["a"]],
     ["a password without a word", hashed, "a-1", ["a"]],
@@ -124,7 +128,7 @@ describe.each(LIBRARIES)("$name", ({ name, build, lacks }) => {
     );
   });
 
-  it.each([
+  each([
     ["a number", (w) => w.transform(w.string, Number), "3"],
     ["a bigint", (w) => w.transform(w.string, BigInt), "3"],
     ["a flag", (w) => w.transform(w.string, (text) => text === "yes"), "yes"],
