@@ -376,6 +376,13 @@ describe("the compatible API", () => {
     expect(options.negativeAckRedeliveryDelayMs).toBe(100);
   });
 
+  it("keeps dead letters only in a subscription that the policy names", () => {
+    const keeps = (deadLetterPolicy) =>
+      consumerOptions({ topic, subscription: "s", subscriptionType: "Shared", deadLetterPolicy }, () => undefined)
+        .deadLetterPolicy.keepLetters;
+    expect([keeps({ maxRedeliverCount: 1 }), keeps({ initialSubscriptionName: "kept" })]).toEqual([false, true]);
+  });
+
   it("names no listener in HTTP lookups", async () => {
     const { network, runtime } = memoryRuntime();
     const broker = await FakeBroker.start(network);

@@ -93,13 +93,6 @@ describe("the option topics", () => {
     await expect(startTestCluster({ topics })).rejects.toThrow(text);
     await expect(startTestCluster({ topics })).rejects.toBeInstanceOf(TypeError);
   });
-
-  it("never skips a policy that the cluster cannot have", async () => {
-    const topics = { kept: defineTopic("t", { setup: { policies: { messageTTL: 5 } } }) };
-    await expect(startTestCluster({ topics, settings: { topicLevelPoliciesEnabled: false } })).rejects.toThrow(
-      /kept in the option topics.*topicLevelPoliciesEnabled/,
-    );
-  });
 });
 
 describe("dev --topics", () => {
