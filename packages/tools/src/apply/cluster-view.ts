@@ -47,7 +47,11 @@ export class ClusterView {
   }
 
   /** Resolves with the value that a topic obeys, or will obey once it exists. It is `null` if the cluster does not tell. */
-  async inEffect(topic: string, policy: Policy | Inheritable): Promise<InEffect> {
+  inEffect(topic: string, policy: Policy | Inheritable): Promise<InEffect> {
+    return this.#once(["in effect", topic, policy], () => this.#readInEffect(topic, policy));
+  }
+
+  async #readInEffect(topic: string, policy: Policy | Inheritable): Promise<InEffect> {
     const { admin } = this.#cluster;
     const isThere = (await this.contents(topic)) !== undefined;
     const ask = (query: Record<string, boolean>): Promise<unknown> => read(admin, topicOwner(topic), policy, query);

@@ -13,12 +13,13 @@ export async function subscriptionSteps(planning: Planning, wanted: WantedTopic)
   const state = await planning.view.contents(topic);
   const creations: TopicStep[] = [];
   const markings: TopicStep[] = [];
+  const parts = state?.parts.map(({ name, stats }) => ({ name, subscriptions: subscriptionsIn(stats) }));
   for (const subscription of wanted.subscriptions) {
     const mark = markOf(planning, wanted, subscription.name);
     // The whole topic lists a subscription that only one partition has.
     const having = new Map(
-      state?.parts.flatMap(({ name, stats }) => {
-        const own = subscriptionsIn(stats).get(subscription.name);
+      parts?.flatMap(({ name, subscriptions }) => {
+        const own = subscriptions.get(subscription.name);
         return own === undefined ? [] : [[name, own]];
       }),
     );

@@ -142,6 +142,6 @@ async function* lettersOf(
     // A filter decides which letters are removed, so it needs the fields of large values too.
     const seen = seenMessage(message, Number.POSITIVE_INFINITY);
     const source = addressing(seen);
-    if (source !== undefined) yield { ...seen, messageId, source };
+    if (source !== undefined) yield Object.assign(seen, { messageId, source });
   }
 }

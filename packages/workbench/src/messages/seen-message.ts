@@ -73,12 +73,25 @@ export function withWriter(auto: Schema<never, GenericRecord>): Schema<never, Wr
 /** Copies what the console shows of a message, so that the rest of its batch can be released. */
 export function seenMessage(message: Message<Written>, parsedBytesMax: number = PARSED_BYTES_MAX): SeenMessage {
   const view = new MessageView(message, parsedBytesMax);
-  const { id, topic, ledgerId, entryId, partition, batchIndex, batchSize, key, sentKey, publishTime, eventTime } = view;
-  const { producerName, sequenceId, schemaVersion, schema, replicatedFrom, content, problem } = view;
   return {
-    ...{ id, topic, ledgerId, entryId, partition, batchIndex, batchSize, key, publishTime, eventTime },
-    ...{ producerName, sequenceId, schemaVersion, schema, replicatedFrom, content, problem },
-    sentKey: sentKey?.slice(),
+    id: view.id,
+    topic: view.topic,
+    ledgerId: view.ledgerId,
+    entryId: view.entryId,
+    partition: view.partition,
+    batchIndex: view.batchIndex,
+    batchSize: view.batchSize,
+    key: view.key,
+    publishTime: view.publishTime,
+    eventTime: view.eventTime,
+    producerName: view.producerName,
+    sequenceId: view.sequenceId,
+    schemaVersion: view.schemaVersion,
+    schema: view.schema,
+    replicatedFrom: view.replicatedFrom,
+    content: view.content,
+    problem: view.problem,
+    sentKey: view.sentKey?.slice(),
     orderingKey: view.orderingKey && new Uint8Array(view.orderingKey),
     properties: { ...view.properties },
     data: new Uint8Array(view.data),
