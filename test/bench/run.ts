@@ -50,6 +50,7 @@ import { start } from "./suites/start.ts";
 import { steady } from "./suites/steady.ts";
 import { storage } from "./suites/storage.ts";
 import { sweep } from "./suites/sweep.ts";
+import { tenfold } from "./suites/tenfold.ts";
 import { terminal } from "./suites/terminal.ts";
 import { transactions } from "./suites/transactions.ts";
 import { worstCases } from "./suites/worst-cases.ts";
@@ -96,6 +97,7 @@ const suites: readonly Suite[] = [
   move,
   apply,
   returns,
+  tenfold,
   durable,
   durableLatency,
   worstCases,
@@ -123,6 +125,7 @@ For ${everyday.name}, ${everydayReal.name} and ${handlerOutages.name}:
   --rounds COUNT     rounds after the warm-up
 
 ${singleMessages.name} takes them all, ${steady.name} all but --in-turns, ${readers.name} also leaves out --rows, and ${outages.name} and ${durableLog.name} take --baseline.
+${tenfold.name} takes --rows and --rounds.
 `;
 
 const { values } = readArguments(USAGE, {
