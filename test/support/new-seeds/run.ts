@@ -1,4 +1,4 @@
-// Runs the simulations of the client with seeds that no earlier run has used. The gate's fixed seeds find nothing new.
+// Runs the simulations of the client and the oracles of the tools with seeds that no earlier run has used. The gate's fixed seeds find nothing new.
 import { spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
@@ -8,7 +8,8 @@ import { exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
 
 const USAGE = `npm run suites -- new-seeds [options]
 
-Runs new seeds of the simulations \`clients\` and \`workers\`, and of \`ordinary\` against the last release.
+Runs new seeds of the simulations \`clients\` and \`workers\`, of \`ordinary\` against the last release,
+and of the properties in test/oracles.
 Ends with the commands that repeat the failures.
 
   --seeds N   number of seeds of each (default 100)
@@ -24,20 +25,24 @@ const seeds = wholeArgument("--seeds", values.seeds, USAGE, 1);
 const seed =
   values.seed === undefined ? randomInt(1_000_000, 2_000_000_000) : wholeArgument("--seed", values.seed, USAGE);
 
-/** Runs a suite and prints its output. Returns the commands that repeat its failures. */
-async function failuresOf(words: readonly string[]): Promise<string[]> {
-  const command = `npm run suites -- ${words.join(" ")}`;
+/** Runs a script of npm and prints its output. Returns the commands that repeat its failures. */
+async function failuresOf(script: string, words: readonly string[], variables: object = {}): Promise<string[]> {
+  const settings = Object.entries(variables).map(([name, value]) => `${name}=${value} `);
+  const command = `${settings.join("")}npm run ${script} -- ${words.join(" ")}`;
   console.log(command);
-  const args = [process.env.npm_execpath as string, "run", "--silent", "suites", "--", ...words];
-  const suite = spawn(process.execPath, args, { cwd: root, stdio: ["ignore", "pipe", "inherit"] });
+  const args = [process.env.npm_execpath as string, "run", "--silent", script, "--", ...words];
+  const env = { ...process.env, ...variables };
+  const suite = spawn(process.execPath, args, { cwd: root, env, stdio: ["ignore", "pipe", "inherit"] });
   const stop = (): void => {
     suite.kill();
   };
   process.once("exit", stop);
   const replays: string[] = [];
   createInterface(suite.stdout).on("line", (line) => {
-    console.log(`  ${line}`);
+    if (!line.includes("✓ test/oracles")) console.log(`  ${line}`);
     replays.push(...(/^\s*replay: (.+)/.exec(line)?.slice(1) ?? []));
+    const oracle = /× (test\/oracles\/\S+) .*\(seed (\d+)\)/.exec(line);
+    if (oracle) replays.push(`TEST_SEED=${oracle[2]} npm test -- ${oracle[1]}`);
   });
   const [status] = await once(suite, "close");
   process.off("exit", stop);
@@ -47,8 +52,11 @@ async function failuresOf(words: readonly string[]): Promise<string[]> {
 
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(130));
 const failures: string[][] = [];
-for (const suite of SUITES) failures.push(await failuresOf([...suite, "--seed", `${seed}`, "--seeds", `${seeds}`]));
+for (const suite of SUITES)
+  failures.push(await failuresOf("suites", [...suite, "--seed", `${seed}`, "--seeds", `${seeds}`]));
+const oracles = ["test/oracles", "--reporter=verbose", "--no-color"];
+failures.push(await failuresOf("test", oracles, { TEST_SEED: seed, TEST_RUNS: seeds }));
 for (const command of failures.flat()) console.log(`FAILED: ${command}`);
 const failed = failures.filter(({ length }) => length > 0).length;
-console.log(`${SUITES.length - failed} passed, ${failed} failed`);
-process.exitCode = exitCodeOf(SUITES.length - failed, failed);
+console.log(`${failures.length - failed} passed, ${failed} failed`);
+process.exitCode = exitCodeOf(failures.length - failed, failed);

@@ -51,6 +51,7 @@ export async function hostModule(
   find: typeof definitionsIn,
   copy: typeof copyDefinitions,
   watch: typeof watchCreators,
+  process: NodeJS.Process,
 ): Promise<void> {
   const send = (answer: Loaded | Offers | Copied): void => void process.send?.({ pulsewire: answer });
   const isData = (value: unknown): value is object =>

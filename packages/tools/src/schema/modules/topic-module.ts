@@ -119,7 +119,7 @@ function startHost(file: string, loader: Loader, variables: Readonly<Record<stri
     catch (error) { if (error?.code !== "ERR_REQUIRE_ESM") throw error; }`;
   // tsx adds calls of `__name` to the function when the command runs from its sources.
   const program = `const __name = (named) => named;
-    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn}, ${copyDefinitions}, ${watchCreators});`;
+    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn}, ${copyDefinitions}, ${watchCreators}, process);`;
   // Modules read `process.argv[1]` to learn whether they are the main program.
   const args = [...process.execArgv, ...flags, "--no-warnings", "--input-type=module", "-e", program, process.execPath];
   const env = { ...loader.variables, ...process.env, ...variables };

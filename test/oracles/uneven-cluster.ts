@@ -1,0 +1,191 @@
+// Generates small clusters in which no two topics, partitions or subscriptions are alike.
+import { jsonSchema } from "@pulsewire/client";
+import fc from "fast-check";
+import { z } from "zod";
+import { inWorld, SLOT_MS } from "./world.ts";
+
+export const NAMESPACE = "public/default";
+export const TOPICS = ["orders", "orders-eu", "mails"];
+export const SUBSCRIPTIONS = ["billing", "audit"];
+export const Order = z.object({ id: z.string(), amount: z.number() });
+export const full = (name) => `persistent://${NAMESPACE}/${name}`;
+export const partsOf = ({ name, partitions }) =>
+  partitions ? Array.from({ length: partitions }, (_, index) => `${name}-partition-${index}`) : [name];
+
+const SLOTS = 4;
+const schema = jsonSchema(Order);
+
+export const oneOf = fc.constantFrom;
+export const oneIn = (count) => fc.nat(count - 1).map((number) => number === count - 1);
+export const maybe = (values, count = 2) => fc.tuple(oneIn(count), values).map(([is, own]) => (is ? own : undefined));
+export const several = (values, minLength, maxLength) => fc.array(values, { minLength, maxLength, size: "max" });
+/** Generates one step of each kind, in any order. A cluster costs more than several steps. */
+export const stepsOf = (kinds, fields) =>
+  fc
+    .tuple(
+      fc.shuffledSubarray(kinds, { minLength: kinds.length }),
+      several(fc.record(fields), kinds.length, kinds.length),
+    )
+    .map(([order, steps]) => steps.map((step, index) => ({ ...step, kind: order[index] })));
+/** Returns the item for any number, so that a generated choice fits every cluster. */
+export const pick = (items, number) => items[number % items.length];
+
+export const ages = fc.nat(SLOTS + 1).map((slots) => ((slots + 0.5) * SLOT_MS) / 1000);
+export const ttls = fc.oneof({ arbitrary: ages, weight: 4 }, fc.constant(0));
+export const retentions = fc
+  .oneof({ arbitrary: ages.map((seconds) => seconds / 60), weight: 2 }, oneOf(-1, -1, 0))
+  .map((minutes) => ({ retentionTimeInMinutes: minutes, retentionSizeInMB: minutes === 0 ? 0 : -1 }));
+const policies = fc.record({ messageTTL: maybe(ttls, 4), retention: maybe(retentions) });
+
+const entry = fc.record({
+  slot: fc.nat(SLOTS - 1),
+  amounts: several(fc.nat(9), 1, 3),
+  isDelayed: oneIn(6),
+  /** How many of its messages each subscription acknowledges. */
+  acknowledged: fc.tuple(oneOf(0, 0, 1, 3, 3), oneOf(0, 3, 3)),
+});
+const part = fc.record({
+  entries: fc.oneof({ arbitrary: several(entry, 1, 5), weight: 3 }, fc.constant([])),
+  lacking: maybe(oneOf(...SUBSCRIPTIONS), 5),
+  reloadedAt: maybe(fc.nat(SLOTS - 1)),
+  /** Brokers delete an idle partition, and keep its topic. */
+  isDeleted: oneIn(10),
+});
+const topic = fc.record({
+  partitions: oneOf(0, 2, 3),
+  parts: several(part, 3, 3),
+  isEmpty: oneIn(5),
+  hasSchema: fc.boolean(),
+  policies,
+  isGlobal: oneIn(4),
+});
+/** The dead letters of `orders`. Some belong to `audit`, although they are in the topic of `billing`. */
+const letters = fc.record({
+  partitions: oneOf(0, 2),
+  retryPartitions: oneOf(0, 2),
+  /** Whether the last partition of the retry topic lacks the subscription. */
+  isUnread: oneIn(6),
+  hasSchema: fc.boolean(),
+  entries: several(fc.record({ entry, part: fc.nat(1), origin: fc.nat(2), isForeign: oneIn(5) }), 3, 6),
+});
+
+const cluster = { topics: several(topic, 2, 3), policies, scannedMax: oneOf(2, 10_000) };
+export const clusters = fc.record({ ...cluster, letters: maybe(letters, 4) });
+export const clustersWithLetters = fc.record({ ...cluster, letters });
+
+/** Runs a test in a cluster of a generated shape. Its world also has `topics`, `letters` and `startMs`. */
+export function inCluster(shape, test): Promise<void> {
+  const topics = shape.topics.map((own, index) => ({ ...own, name: full(TOPICS[index]) }));
+  return inWorld({ subscriptionBacklogScanMaxEntries: shape.scannedMax }, async (world) => {
+    const { admin } = world;
+    const letters = shape.letters && lettersOf(shape.letters, topics[0]);
+    await setPolicies(admin.namespaces, NAMESPACE, shape.policies);
+    const parts = [];
+    for (const own of [...topics, ...(letters ? [letters.dead, letters.retry] : [])])
+      parts.push(...(await create(world, own)));
+    await world.nextSlot();
+    const startMs = world.clock.now();
+    for (let slot = 0; slot < SLOTS; slot++) {
+      for (const own of parts) await fill(world, own, slot);
+      if (slot === SLOTS - 1) for (const own of parts) await finish(world, own);
+      await world.nextSlot();
+    }
+    await test({ ...world, topics, letters, startMs });
+  });
+}
+
+function lettersOf({ partitions, retryPartitions, isUnread, hasSchema, entries }, source) {
+  const entriesIn = (index) =>
+    entries
+      .filter(({ part }) => part % (partitions || 1) === index)
+      .map(({ entry, origin, isForeign }) => {
+        const partition = source.partitions === 0 ? -1 : origin % source.partitions;
+        // Clients name either the partition or the whole topic.
+        const REAL_TOPIC = hasSchema ? pick(partsOf(source), origin) : source.name;
+        const REAL_SUBSCRIPTION = isForeign ? "audit" : "billing";
+        const properties = {
+          REAL_TOPIC,
+          REAL_SUBSCRIPTION,
+          ORIGIN_MESSAGE_ID: `1:2:${partition}`,
+          own: `${partition}`,
+        };
+        return { ...entry, isDelayed: false, acknowledged: [0], properties };
+      });
+  // The subscription that has failed still exists.
+  source.parts = source.parts.with(0, { ...source.parts[0], lacking: undefined });
+  const lacks = (index) => isUnread && index === Math.max(0, retryPartitions - 1);
+  return {
+    isUnread,
+    dead: {
+      ...{ name: full("orders-billing-DLQ"), partitions, subscriptions: ["dead-letters"], policies: { messageTTL: 0 } },
+      hasSchema: hasSchema && source.hasSchema,
+      parts: [0, 1].map((index) => ({ entries: entriesIn(index), reloadedAt: 1 + index })),
+    },
+    retry: {
+      ...{ name: full("orders-billing-RETRY"), partitions: retryPartitions, subscriptions: ["billing"], policies: {} },
+      parts: [0, 1].map((index) => ({ entries: [], lacking: lacks(index) ? "billing" : undefined })),
+    },
+  };
+}
+
+async function setPolicies(resource, name, values, options = {}) {
+  for (const [policy, value] of Object.entries(values)) {
+    if (value !== undefined) await resource.setPolicy(name, policy, value, options);
+  }
+}
+
+async function create({ admin, client }, own) {
+  const { name, partitions, hasSchema, isEmpty, isGlobal = false, subscriptions = SUBSCRIPTIONS } = own;
+  await (partitions === 0 ? admin.topics.create(name) : admin.topics.createPartitioned(name, partitions));
+  await setPolicies(admin.topics, name, own.policies, { isGlobal });
+  if (hasSchema) await (await client.createProducer({ topic: name, schema })).close();
+  const parts = partsOf(own).map((partName, index) => {
+    const { entries, lacking, reloadedAt, isDeleted } = own.parts[index];
+    const having = subscriptions.filter((subscription) => subscription !== lacking);
+    const kept = isEmpty ? [] : entries;
+    return { name: partName, entries: kept, having, hasSchema, reloadedAt, isDeleted: isDeleted && index > 0 };
+  });
+  for (const { name, having } of parts) for (const one of having) await admin.subscriptions.create(name, one);
+  return parts;
+}
+
+async function fill({ admin, client }, { name, entries, hasSchema, reloadedAt }, slot) {
+  const due = [...entries.entries()].filter(([, own]) => own.slot === slot);
+  if (due.length > 0) {
+    await using producer = await client.createProducer({ topic: name, ...(hasSchema && { schema }) });
+    for (const [index, { amounts, isDelayed, properties = {} }] of due) {
+      const sends = amounts.slice(0, isDelayed ? 1 : undefined).map((amount, nth) => {
+        const order = { id: `${name.slice(full("").length)} ${index} ${nth}`, amount };
+        const content = hasSchema ? { value: order } : { data: JSON.stringify(order) };
+        const delay = isDelayed && { deliverAfterMs: 1000 * SLOT_MS };
+        return producer.send({ ...content, key: "k", properties, ...delay });
+      });
+      await Promise.all(sends);
+    }
+  }
+  if (reloadedAt === slot) await admin.topics.unload(name);
+}
+
+/** Leaves holes in the backlogs, and partly acknowledged batches. */
+async function finish({ admin, client }, { name, entries, having, isDeleted }) {
+  if (isDeleted) return admin.topics.delete(name, { force: true });
+  for (const subscription of having) {
+    const countOf = ({ acknowledged }) => acknowledged[Math.max(0, SUBSCRIPTIONS.indexOf(subscription))];
+    if (!entries.some(countOf)) continue;
+    await using consumer = await client.subscribe({ topic: name, subscription });
+    for (const message of await received(consumer)) {
+      const [, index, nth] = JSON.parse(message.text()).id.split(" ");
+      if (Number(nth) < countOf(entries[index])) await consumer.acknowledge(message);
+    }
+  }
+}
+
+/** Resolves with all that a consumer gets. Simulated time passes only once nothing else is on its way. */
+export async function received(consumer) {
+  const messages = [];
+  for (;;) {
+    const batch = [...(await consumer.batchReceive({ timeoutMs: 5 }))];
+    if (batch.length === 0) return messages;
+    messages.push(...batch);
+  }
+}
