@@ -147,7 +147,7 @@ function failing({ kind, isRead, index, isLasting }, count, onFailure) {
     if (isFirst) await onFailure(url);
     if (kind === "unreachable") throw new NetworkError("ConnectFailed", "on purpose");
     if (kind === "unanswered") await pass();
-    if (kind === "lost" && isWrite) return new Response(null, { status: 204 });
+    if (kind === "lost" && isWrite && !url.includes("/schemas/")) return new Response(null, { status: 204 });
     return Response.json({ reason: "on purpose" }, { status: kind === "denied" && isWrite ? 403 : 500 });
   };
 }

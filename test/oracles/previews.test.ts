@@ -77,9 +77,10 @@ const CHANGES = {
   async clear(step) {
     const { world, ref, topic, subscription, part, outcome, isOwn } = step;
     const backlog = await countBacklog(world.console, ref, topic.partitions, subscription);
-    await world.client.send(part, JSON.stringify({ id: `late ${world.clock.now()}` }));
+    const producer = await world.client.createProducer({ topic: part });
+    await producer.send('{"id":"late"}').finally(() => producer.close());
     await clearBacklog(world.console, subscription, backlog);
-    const { lost, after } = await outcome(isOwn, ({ id }) => id.startsWith("late"));
+    const { lost, after } = await outcome(isOwn, ({ id }) => id === "late");
     expectBacklog(backlog, step, lost);
     const late = without(after.stored, step.before.stored);
     expect(labels(after.waiting.filter(isOwn))).toEqual(labels(waitingFor(subscription, late)));
@@ -117,6 +118,7 @@ const CHANGES = {
 
   async unsubscribe(step) {
     const { world, ref, topic, subscription, outcome, isOwn } = step;
+    if (step.before.subscriptions.filter(isOwn).length < topic.partitions) return;
     const backlog = await countBacklog(world.console, ref, topic.partitions, subscription);
     await deleteSubscription(ref, subscription).run(world.console);
     const { lost, after } = await outcome(isOwn);

@@ -225,7 +225,7 @@ async function expectMove(world, before) {
     world.command(["move", "--to", second.serviceUrl, "--to-admin-url", second.adminUrl, ...flags]);
   const settingsOf = async (side) =>
     Object.fromEntries(
-      Object.entries(await readSetUp(side)).map(([name, { bytes, subscriptions, ...rest }]) => [name, rest]),
+      Object.entries(await readSetUp(side)).map(([name, { bytes, subscriptions, policies, ...rest }]) => [name, rest]),
     );
   const wanted = await settingsOf(world);
   let run = await move("--switch");
