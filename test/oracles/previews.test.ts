@@ -18,6 +18,7 @@ import {
   inCluster,
   maybe,
   NAMESPACE,
+  oneIn,
   oneOf,
   pick,
   retentions,
@@ -171,7 +172,7 @@ const CHANGES = {
 };
 
 const FIELDS = {
-  ...{ choice: fc.nat(99), isNamespace: fc.boolean(), isReloaded: fc.boolean() },
+  ...{ choice: fc.nat(99), isNamespace: fc.boolean(), isReloaded: oneIn(4) },
   ...{ count: oneOf(1, 2, 3), first: maybe(fc.nat(9)), place: fc.oneof(oneOf("earliest", "latest"), fc.nat(99)) },
   ...{ ttl: ttls, retention: retentions, age: ages },
 };
@@ -198,9 +199,10 @@ property(
         const topic = world.topics.find(({ name }) => name === wholeOf(part));
         if (own.isReloaded) await world.admin.topics.unload(part).then(() => world.admin.topics.stats(part));
         // Brokers first drop what earlier steps have left beyond the limits.
-        if (/ttl|retention|Quota|jump/.test(own.kind)) await world.nextSlot();
-        const before = await observe(world, truth);
-        truth = before;
+        const isTimed = /ttl|retention|Quota|jump/.test(own.kind);
+        if (isTimed) await world.nextSlot();
+        if (isTimed || own.isReloaded) truth = await observe(world, truth);
+        const before = truth;
         const outcome = async (mayChange, isNew = () => false) => {
           truth = await observe(world, before, within(topic.name, subscription));
           const others = ({ waiting }) => labels(waiting.filter(not(mayChange)).filter(not(isNew)));

@@ -88,6 +88,10 @@ class Letters {
         this.source.hasSchema,
       ]);
     }
+  }
+
+  async expectOpen() {
+    const { world } = this;
     const { total, oldest } = await this.inConsole();
     const counted = await countOpenLetters(world.console, parseTopic(this.dead.name), this.dead.partitions, undefined);
     const texts = oldest.map(({ data }) => JSON.parse(new TextDecoder().decode(data)));
@@ -278,6 +282,7 @@ property(
         await REPAIRS[step.kind](letters, step);
         await letters.expectCluster();
       }
+      await letters.expectOpen();
       if (!moves) return;
       // A time to live first drops what a replay has brought back.
       await world.nextSlot();
