@@ -66,6 +66,12 @@ export async function inWorld(settings, test): Promise<void> {
       ...first,
       clock,
       console: { admin: first.admin, client: async () => first.client, url: adminUrl, headers: {}, get },
+      /** Returns a client whose clock shows another time. */
+      clientAt(timeMs) {
+        const past = simulation.runtimeFor("past");
+        simulation.skew("past", timeMs - clock.now());
+        return new PulsarClient({ serviceUrl, runtime: past });
+      },
       startSecond: () => startSide(simulation, "second", settings),
       nextSlot: () => pause(clock, SLOT_MS - ((simulation.elapsedMs + SLOT_MS - 10_000) % SLOT_MS)),
       command: ([name, ...args], user) =>
@@ -103,7 +109,7 @@ async function runCommand(name, args, runtime, { answer, intercept = (_, pass) =
   const print =
     (...lists) =>
     (text) =>
-      lists.every((list) => list.push(String(text).trimEnd()));
+      lists.every((list) => list.push(String(text).replace(/(?<=\S) $/, "")));
   using _log = vi.spyOn(console, "log").mockImplementation(print(lines, data));
   using _error = vi.spyOn(console, "error").mockImplementation(print(lines));
   using _out = vi.spyOn(process.stdout, "write").mockImplementation(print(lines, data));

@@ -6,9 +6,9 @@ import { runWorker } from "./crashing-worker.ts";
 import { testReturns } from "./returns.ts";
 import { type Address, numbered, testIn } from "./scene.ts";
 
-export function testDeadLetters(address: () => Address): void {
-  const test = testIn(address);
-  testReturns(address);
+export function testDeadLetters(address: () => Address, isWanted = (_name: string) => true): void {
+  const test = testIn(address, isWanted);
+  testReturns(test);
 
   test("groups and filters letters by their reasons, prints these as text, and returns letters without them", async (scene) => {
     const why = (name: string, text: string) => ({

@@ -3,7 +3,7 @@ import { type Consumer, FinalError, type Message, MessageId, stringSchema } from
 import { avroSchema } from "@pulsewire/client/avro";
 import { expect, vi } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
-import { type Address, numbered, type Scene, testIn } from "./scene.ts";
+import { numbered, type Scene, type testIn } from "./scene.ts";
 
 const SOON = { timeout: 30_000 };
 
@@ -29,9 +29,7 @@ function loseTheMarks(scene: Scene): Disposable {
   });
 }
 
-export function testReturns(address: () => Address): void {
-  const test = testIn(address);
-
+export function testReturns(test: ReturnType<typeof testIn>): void {
   for (const options of [
     { type: "Shared", retryEnable: true },
     { type: "Failover", retryEnable: true },

@@ -92,13 +92,15 @@ export class Scene {
 
 export const numbered = (length: number): string[] => Array.from({ length }, (_, i) => `job ${i}`);
 
-/** Returns the function that declares a test with a scene of its own. */
-export function testIn(address: () => Address) {
-  return (name: string, check: (scene: Scene) => Promise<void>, partitions = 0): void =>
+/** Returns the function that declares a test with a scene of its own, if its name is wanted. */
+export function testIn(address: () => Address, isWanted: (name: string) => boolean) {
+  return (name: string, check: (scene: Scene) => Promise<void>, partitions = 0): void => {
+    if (!isWanted(name)) return;
     it(name, async () => {
       const scene = new Scene(address());
       await using _ = scene.client;
       await scene.create(partitions);
       await check(scene);
     });
+  };
 }

@@ -18,22 +18,6 @@ async function fill(cluster: Cluster, topic: string, count: number): Promise<voi
   for (let i = 0; i < count; i++) await producer.send("order", { key: `customer-${i}` });
 }
 
-test("the previews count every entry of each partition after the topic was loaded again", async () => {
-  await using server = await startCluster();
-  const cluster = new Cluster(server.adminUrl, undefined);
-  await using _ = await cluster.client();
-  await cluster.admin.topics.createPartitioned("orders", 3);
-  for (const [index, count] of [7, 0, 1].entries()) await fill(cluster, `orders-partition-${index}`, count);
-  await cluster.admin.topics.unload("orders");
-
-  const topic = parseTopic("orders") as TopicRef;
-  const laterMs = Date.now() + DAY_MS;
-  expect(await seekEffect(cluster, topic, 3, "billing", laterMs)).toEqual({ again: 0, skipped: 8, kept: 0 });
-  expect(await seekEffect(cluster, topic, 3, "billing", 1)).toEqual({ again: 0, skipped: 0, kept: 8 });
-  expect(await policyEffect(cluster, SCOPE, "ttl", { ttl: 60 }, laterMs)).toMatchObject({ entries: 8 });
-  expect(await policyEffect(cluster, SCOPE, "ttl", { ttl: 60 }, Date.now())).toMatchObject({ entries: 0 });
-});
-
 test("a seek and the count of a backlog pass over a missing partition, and do not create it", async () => {
   await using server = await startCluster();
   const cluster = new Cluster(server.adminUrl, undefined);

@@ -47,17 +47,3 @@ it("returns each letter of a shared dead-letter topic to its own topic and subsc
   }
   expect(await s.open()).toEqual([]);
 });
-
-it("keeps letters open until every partition of the retry topic has the subscription", async () => {
-  await using s = await start();
-  const retry = "orders-billing-RETRY";
-  await s.t.admin.topics.createPartitioned(retry, 3);
-  await s.addLetter("a", "orders", "billing");
-  for (const index of [0, 2, 1]) {
-    await expect(s.returnAll()).rejects.toThrow("The subscription billing does not read");
-    expect(await s.open()).toMatchObject([{ entries: 1 }]);
-    await s.t.admin.subscriptions.create(`${retry}-partition-${index}`, "billing");
-  }
-  await s.returnAll();
-  expect([await s.texts(retry), await s.open()]).toEqual([["a"], []]);
-});

@@ -1,13 +1,10 @@
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
 import { dirname, join } from "node:path";
-import { buffer } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
 import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
 import { bundle, root } from "../../../support/bundle.ts";
 
@@ -77,29 +74,3 @@ export const orders = defineTopic(NS + "/orders", {
 export const billing = defineSubscription({
   topic: orders, subscription: "billing", type: "Shared", retryEnable: true, deadLetterPolicy: { maxRedeliverCount: 1 },
 });`;
-
-/**
- * Starts a relay to an admin URL for the current test, which notes the requests that change something.
- * @param intercept Returns the status with which to answer such a request instead of passing it on.
- */
-export async function startRelay(
-  adminUrl: string,
-  intercept: (write: string, index: number) => number | undefined | Promise<number | undefined> = () => undefined,
-): Promise<{ flags: string[]; writes: string[] }> {
-  const writes: string[] = [];
-  const server = createServer(async (request, response) => {
-    const { method = "", url = "" } = request;
-    const body = await buffer(request);
-    const headers = { "content-type": "application/json" };
-    // These two routes of the registry only ask.
-    const isWrite = method !== "GET" && !/\/(version|compatibility)$/.test(url);
-    const status = isWrite ? await intercept(`${method} ${url}`, writes.push(`${method} ${url}`) - 1) : undefined;
-    if (status !== undefined)
-      return response.writeHead(status, headers).end(status === 204 ? "" : '{"reason":"on purpose"}');
-    const answer = await fetch(adminUrl + url, { method, headers, ...(body.length > 0 && { body }) });
-    return response.writeHead(answer.status, headers).end(await answer.text());
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => void server.close().closeAllConnections());
-  return { flags: ["--admin-url", `http://127.0.0.1:${server.address().port}`], writes };
-}

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { root } from "../../../support/bundle.ts";
-import { applied, newNamespace, send, siteOf, startRelay, useModules } from "./apply-fixture.ts";
+import { applied, newNamespace, send, siteOf, useModules } from "./apply-fixture.ts";
 
 const t = await startTestCluster();
 afterAll(() => t.close());
@@ -61,28 +61,6 @@ it("uses a setup if the top-level code of the named package has created it", asy
   expect((await planned(0, index, theirs)).conflicts).toEqual([]);
 });
 
-it("only subscribes to another package's topic that stores its letters", async () => {
-  const namespace = newNamespace();
-  await t.admin.namespaces.create(namespace);
-  await t.admin.namespaces.setPolicy(namespace, "messageTTL", 3600);
-  const theirs = write(namespace, `export const errors = ${topic("errors")};`, "lib/topics.mjs");
-  const own = write(
-    namespace,
-    `import { errors } from "../lib/topics.mjs";
-    export default defineSubscription({
-      topic: defineTopic(NS + "/t", { schema: stringSchema(), setup: {} }), subscription: "s",
-      deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic: errors },
-    });`,
-    "app/topics.mjs",
-  );
-  expect(local((await planned(1, own)).conflicts)).toEqual(["errors"]);
-  await applied(0, site, theirs);
-  const actions = async (...modules) =>
-    (await planned(0, ...modules)).steps.flatMap((step) => (step.topic.endsWith("/errors") ? step.action : []));
-  expect(await actions(own)).toEqual(["create-subscription"]);
-  expect(await actions(own, theirs)).toEqual(["set-policy", "register-schema", "create-subscription"]);
-});
-
 it("marks with the owner, the package or nothing, and takes a mark without a difference", async () => {
   const namespace = newNamespace();
   const code = `export default defineSubscription({ topic: ${topic("t")}, subscription: "s" });`;
@@ -103,54 +81,6 @@ it("marks with the owner, the package or nothing, and takes a mark without a dif
   await applied(0, site, module, "--check", "--owner", "production");
   await applied(1, site, module, "--check", "--owner", "staging");
   expect(await applied(1, site, module, "--owner", " ")).toContain("must not be empty");
-});
-
-it("applies everything else if the cluster refuses marks, and says so once", async () => {
-  const namespace = newNamespace();
-  await t.admin.namespaces.create(namespace);
-  for (const name of ["a", "b"]) await t.admin.subscriptions.create(`${namespace}/${name}`, "old");
-  const code = `export default ["old", "new"].map((subscription) => defineSubscription({ topics: [NS + "/a", NS + "/b"], subscription }));`;
-  const module = write(namespace, code);
-  const relay = await startRelay(t.adminUrl, (request) => (request.endsWith("/properties") ? 405 : undefined));
-  const output = await applied(0, relay, module);
-  expect([output.match(/cannot find leftovers/g).length, output.match(/Made \d+/)[0]]).toEqual([1, "Made 2"]);
-  await applied(0, relay, module, "--check");
-});
-
-it("fails if the cluster leaves a new subscription behind stored messages", async () => {
-  const namespace = newNamespace();
-  const name = `${namespace}/t`;
-  await t.admin.namespaces.create(namespace);
-  await t.admin.subscriptions.create(name, "keeps");
-  await send(site, name, "a", "b");
-  const relay = await startRelay(t.adminUrl, async (request) => {
-    if (!request.endsWith("/subscription/mail")) return undefined;
-    await t.admin.subscriptions.create(name, "mail", "latest");
-    return 500;
-  });
-  const module = write(namespace, `export default defineSubscription({ topic: NS + "/t", subscription: "mail" });`);
-  expect(await applied(1, relay, module, "--yes")).toMatch(
-    /subscription mail.*skip 2 entries.*replay .*--since earliest/,
-  );
-});
-
-it("checks a consumer's own schema and backoff against what the plan sets up", async () => {
-  const causes = async (code, options) => {
-    const module = write(
-      newNamespace(),
-      `export const t = defineTopic(NS + "/t", { schema: jsonSchema(z.object({ id: z.number() })), setup: { policies: { messageTTL: 60 } } });
-      export const s = defineSubscription({ topic: t.name, subscription: "s", ${options} });`,
-    );
-    return (await planned(code, module)).conflicts.map(({ cause, origin }) => `${cause} ${origin.split(" ")[0]}`);
-  };
-  const backoff = (ms) =>
-    `deadLetterPolicy: { maxRedeliverCount: 3 }, negativeAckRedeliveryBackoff: (n) => ${ms} * 2 ** n`;
-  expect(await causes(0, `schema: jsonSchema(z.object({ more: z.string().optional() })), ${backoff(8000)}`)).toEqual(
-    [],
-  );
-  expect(await causes(1, backoff(9000))).toEqual(["ttl s"]);
-  expect(await causes(1, "schema: jsonSchema(z.object({ more: z.string() }))")).toEqual(["subscription s"]);
-  expect(await causes(1, "schema: int32Schema()")).toEqual(["subscription s"]);
 });
 
 it("loads each module with the tsconfig.json nearest to it", async () => {

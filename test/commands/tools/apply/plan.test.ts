@@ -130,20 +130,6 @@ describe("the question", () => {
     expect(await s.text(module)).toMatch(/acknowledged messages: up to 2 entries.*unacknowledged messages: 0 entr/s);
   });
 
-  it("asks before a subscription only if it starts with stored messages", async () => {
-    await using s = await start();
-    await s.fill("a", "b");
-    await s.t.admin.subscriptions.create("orders-partition-2", "partial");
-    const module = [
-      subscribed("orders", "mail"),
-      subscribed("orders", "news", { initialPosition: "Latest" }),
-      subscribed("orders", "partial"),
-    ];
-    const [create, mark] = ["create-subscription", "mark-subscription"];
-    expect(await s.summary(module)).toEqual([`!${create}`, create, create, mark]);
-    expect(await s.text(module)).toContain("Its consumers get 2 entries");
-  });
-
   it.each([
     ["subscription", "news", (admin) => admin.subscriptions.delete("orders", "news")],
     ["policy", "deduplicationEnabled", (admin) => admin.topics.removePolicy("orders", "deduplicationEnabled")],

@@ -1,5 +1,6 @@
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { main } from "../../../packages/server/src/cli/main.ts";
@@ -134,6 +135,20 @@ it("lists the other topics beside one that no URL can name, and does not create 
   ]);
   expect((await topics("orders"))[0]).toBe(0);
   expect((await runCli("schema", "list", "--admin-url", cluster.adminUrl))[0]).toBe(0);
+});
+
+it("shows the age of the oldest waiting message of all partitions", async () => {
+  await createOrders();
+  await admin.subscriptions.create("orders", "mail", "latest");
+  const real = createNodeRuntime();
+  const clock = { ...real.clock, now: () => Date.now() - 3_600_000 };
+  await using past = new PulsarClient({ serviceUrl: cluster.serviceUrl, runtime: { ...real, clock } });
+  await admin.subscriptions.skipAll("orders-partition-1", "billing");
+  await past.send("orders-partition-1", "old");
+  await admin.subscriptions.skipAll("orders", "mail");
+  expect((await topics("orders"))[1]).toMatch(/^billing .* 2 entries .* 1 h.*\nmail .* 0 +- /m);
+  const [billing, mail] = (await json("orders")).subscriptions;
+  expect([Math.floor(billing.oldestWaitingAgeMs / 60_000), mail.oldestWaitingAgeMs]).toEqual([60, 0]);
 });
 
 it("points to the dead letters of a subscription", async () => {

@@ -1,0 +1,104 @@
+// What the command says, and its rare cases. `test/oracles/repairs.test.ts` checks what it repeats in generated clusters.
+import { pause } from "@pulsewire/runtime";
+import { expect, it } from "vitest";
+import { inWorld } from "../../oracles/world.ts";
+
+const MINUTE_MS = 60_000;
+const said = (code, pattern) => ({ code, text: expect.stringMatching(pattern) });
+
+/** Declares a test with a topic of four partitions, ten minutes after the minute 0. */
+function test(name, body) {
+  it(name, () =>
+    inWorld({}, async (world) => {
+      const { admin, clock, command } = world;
+      await admin.namespaces.setPolicy("public/default", "retention", {
+        retentionTimeInMinutes: -1,
+        retentionSizeInMB: -1,
+      });
+      await admin.topics.createPartitioned("orders", 4);
+      await admin.subscriptions.create("orders", "billing");
+      const startMs = clock.now() - 10 * MINUTE_MS;
+      const at = (minute) => new Date(startMs + minute * MINUTE_MS).toISOString();
+      const replay = (since, ...flags) => command(["replay", "orders", "-s", "billing", "--since", since, ...flags]);
+      const publish = async (partition, ...minutes) => {
+        for (const minute of minutes) {
+          await using past = world.clientAt(Date.parse(at(minute)));
+          await past.send(`orders-partition-${partition}`, `${minute}`);
+        }
+      };
+      await body({ ...world, at, replay, publish, skipAll: () => admin.subscriptions.skipAll("orders", "billing") });
+    }),
+  );
+}
+
+test("suggests a time that drops nothing, also in the partitions that only an earlier time moves", async ({
+  publish,
+  replay,
+  at,
+}) => {
+  // The backlogs of the partitions 0, 1 and 2 overlap in a chain. That of partition 3 ends before all of them.
+  for (const [minute, partition] of [3, 2, 1, 2, 0, 1, 0].entries()) await publish(partition, minute);
+  expect(await replay(at(6), "--yes")).toMatchObject(said(1, `drop 1 entry from before ${at(6)}.* --since ${at(1)} `));
+});
+
+test("keeps a waiting message that lies among older ones, because its producer's clock is ahead", async (s) => {
+  await s.publish(0, 1);
+  await s.skipAll();
+  await s.publish(0, 9, 2, 2, 2, 2, 2, 6);
+  expect(await s.replay(s.at(5), "--yes")).toMatchObject(said(0, /^This repeats 0 entries.*keeps its 7 entries/));
+});
+
+test("says where the stored messages start later than the time, and what can drop them", async (s) => {
+  const { admin, at, replay } = s;
+  const notes = async (since) => /or a chunk\.(.*) Add --yes/.exec((await replay(since)).text)[1];
+  await s.publish(0, 1, 2, 5);
+  await s.publish(1, 3, 8);
+  await s.skipAll();
+  expect(await notes(at(0))).toMatch(new RegExp(`^ The oldest stored message, from ${at(1)}, is later than that time`));
+  expect(await notes(at(2.5))).toMatch(/^ In 3 of 4 partitions, no earlier message is stored/);
+  expect([await notes(at(1)), await notes("Earliest")]).toEqual(["", ""]);
+  await admin.namespaces.setPolicy("public/default", "messageTTL", 240);
+  expect(await notes(at(8))).not.toMatch(/time to live|quota/);
+  expect(await notes(at(5))).toContain("older than the topic's time to live of 4 min");
+  await admin.topics.setBacklogQuota("orders", { limitSize: 100, limitTime: -1, policy: "producer_exception" });
+  expect(await notes(at(8))).toContain("count against the topic's backlog quota");
+});
+
+test("delivers the messages again to a connected consumer, and names the partitions that a failure leaves", async (s) => {
+  await s.publish(0, 1, 7);
+  await s.publish(1, 8);
+  await s.skipAll();
+  const consumer = await s.client.subscribe({ topic: "orders", subscription: "billing", type: "Shared" });
+  const intercept = ({ url, isWrite }, pass) =>
+    isWrite && url.includes("partition-1") ? pause(s.clock, 100).then(() => new Response("", { status: 412 })) : pass();
+  const run = await s.command(["replay", "orders", "-s", "billing", "--since", "4m", "--yes"], { intercept });
+  expect(run).toMatchObject(said(1, /disconnected for a moment\.\nMoved 1 of 2 partitions/));
+  expect((await consumer.receive()).text()).toBe("7");
+});
+
+test("says why there is nothing to replay, and creates nothing", async ({
+  admin,
+  client,
+  command,
+  publish,
+  replay,
+}) => {
+  expect(await replay("1m", "--yes")).toMatchObject(said(1, /stores no messages\. Only a retention/));
+  await publish(0, 1, 2);
+  expect(await replay("1m", "--yes")).toMatchObject(said(0, "stores no message since"));
+  await client.subscribe({ topic: "orders-partition-0", subscription: "peek", subscriptionMode: "NonDurable" });
+  await admin.topics.delete("orders-partition-3");
+  for (const [topic, subscription, since, problem] of [
+    ["orders", "billing", "2999-01-01", "is in the future"],
+    ["orders", "billing", "2026-02-30", "--since must be earliest or a time"],
+    ["order", "billing", "1h", "does not exist. Did you mean orders?"],
+    ["orders", "biling", "1h", "has no subscription biling. Did you mean billing?"],
+    ["orders", "peek", "1h", "`pulsewire topics orders --"],
+    ["non-persistent://public/default/live", "billing", "1h", "a non-persistent topic stores no messages"],
+    ["topic://public/default/payments", "billing", "1h", "scalable"],
+  ]) {
+    const run = await command(["replay", topic, "-s", subscription, "--since", since, "--yes"]);
+    expect(run).toMatchObject({ code: 1, text: expect.stringContaining(problem), writes: [] });
+  }
+  expect(await admin.topics.list("public/default")).toHaveLength(3);
+});
