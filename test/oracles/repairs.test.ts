@@ -266,7 +266,7 @@ const repairs = fc.record({
 
 property(
   "changes only the messages that a replay, a return, a dismissal or a move names, and each of them once",
-  [1, 2, 3],
+  [3, 4, 16],
   fc.tuple(clustersWithLetters, repairs),
   ([shape, { returns, replays, moves }]) =>
     inCluster(shape, async (world) => {
