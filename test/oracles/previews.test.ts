@@ -22,6 +22,7 @@ import {
   oneOf,
   pick,
   retentions,
+  SUBSCRIPTIONS,
   stepsOf,
   ttls,
 } from "./uneven-cluster.ts";
@@ -185,11 +186,21 @@ const steps = fc.tuple(
 
 property(
   "announces what each change drops, and drops nothing else",
-  [1, 2, 3],
+  [3, 24, 41],
   fc.tuple(clusters, steps),
   ([shape, changes]) =>
     inCluster(shape, async (world) => {
       let truth = await observe(world);
+      for (const { name, partitions } of world.topics) {
+        for (const subscription of SUBSCRIPTIONS) {
+          const backlog = await countBacklog(world.console, parseTopic(name), partitions, subscription);
+          expectBacklog(
+            backlog,
+            { before: truth, subscription, shape },
+            truth.waiting.filter(within(name, subscription)),
+          );
+        }
+      }
       for (const own of changes.flat()) {
         const places = truth.subscriptions.filter(({ part }) =>
           world.topics.some(({ name }) => name === wholeOf(part)),

@@ -6,8 +6,6 @@ import type { Cluster } from "@pulsewire/workbench/cluster";
 import { sourceOf } from "@pulsewire/workbench/letters/letter";
 import { returnLetters } from "@pulsewire/workbench/letters/return-letters";
 import { stretchesOf } from "@pulsewire/workbench/letters/stretches";
-import { clearBacklog, countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
-import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { describe, expect, it } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { runsAll } from "../../support/suite-options.ts";
@@ -221,23 +219,6 @@ describe("dead letters", () => {
     ]);
     expect((await run("dead-letters", topic, "keep"))[1]).toContain("1 dead letter in");
   });
-});
-
-it("clears the counted backlog of all partitions, and keeps later messages and other subscriptions", async () => {
-  const topic = await terminal.topic(2);
-  const cleared = "a/b %";
-  await terminal.admin.subscriptions.create(topic, cleared);
-  const sendToBoth = async (data: string): Promise<void> => {
-    for (const partition of [0, 1]) await terminal.produce({ topic: `${topic}-partition-${partition}` }, [{ data }]);
-  };
-  await sendToBoth("counted");
-  const backlog = await countBacklog(workbench(), parseTopic(topic) as TopicRef, 2, cleared);
-  await sendToBoth("late");
-  await clearBacklog(workbench(), cleared, backlog);
-  for (const partition of [0, 1]) {
-    const { subscriptions } = await terminal.admin.topics.stats(`${topic}-partition-${partition}`);
-    expect([subscriptions[cleared]?.msgBacklog, subscriptions.keep?.msgBacklog]).toEqual([1, 2]);
-  }
 });
 
 it("sends small and large messages with the chosen hash", async () => {
