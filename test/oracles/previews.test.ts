@@ -66,7 +66,7 @@ async function governedBy({ world, before, ref, isNamespace }, policy) {
   if (!isNamespace) return within(ref.name);
   const names = [];
   for (const { name } of [...world.topics, ...(world.letters ? [world.letters.dead] : [])]) {
-    if (!before.subscriptions.some(within(name))) continue;
+    if (!before.stored.some(within(name))) continue;
     const values = await Promise.all(
       [false, true].map((isGlobal) => world.admin.topics.getPolicy(name, policy, { isGlobal })),
     );
@@ -80,6 +80,7 @@ const CHANGES = {
     const { world, ref, topic, subscription, part, outcome, isOwn } = step;
     const backlog = await countBacklog(world.console, ref, topic.partitions, subscription);
     const producer = await world.client.createProducer({ topic: part });
+    expect(deletionLoss(await partsOf(world.console, [ref])).hasClients).toBe(true);
     await producer.send('{"id":"late"}').finally(() => producer.close());
     await clearBacklog(world.console, subscription, backlog);
     const { lost, after } = await outcome(isOwn, ({ id }) => id === "late");
@@ -88,7 +89,7 @@ const CHANGES = {
     expect(labels(after.waiting.filter(isOwn))).toEqual(labels(waitingFor(subscription, late)));
   },
 
-  async skip({ world, before, part, subscription, count, first, outcome }) {
+  async skip({ world, before, ref, part, subscription, count, first, outcome }) {
     const backlog = before.waiting.filter(within(part, subscription));
     const ids = [...new Set(backlog.map(({ entry }) => entry))];
     if (ids.length === 0) return;
@@ -99,6 +100,7 @@ const CHANGES = {
     const position = worker && backlog.find(({ entry }) => entry === ids[start]).message.messageId;
     const plan = await planSkip(world.console, { name: part, subscription, entries: count, first: position }, 0);
     await skip(world.console, plan);
+    if (worker) expect(deletionLoss(await partsOf(world.console, [ref])).hasClients).toBe(true);
     await worker?.close();
     const { lost } = await outcome(within(part, subscription));
     const named = ids.slice(start, start + count);
@@ -145,14 +147,23 @@ const CHANGES = {
   },
 
   async retention(step) {
+    const nowMs = step.world.clock.now();
     const { effect, lost, after } = await setPolicy(step, "retention", step.retention);
     expect(lost).toEqual([]);
     const { stored, waiting } = step.before;
-    // Brokers also go on deleting what earlier steps have released in other topics.
-    const gone = without(stored, after.stored).filter(await governedBy(step, "retention"));
-    expect(effect.entries).toBeGreaterThanOrEqual(entries(gone).length);
-    const needed = stored.filter(({ part, id }) => waiting.some((own) => own.part === part && own.id === id));
-    expect(effect.entries).toBeLessThanOrEqual(entries(stored).length - entries(needed).length);
+    const minutes = step.retention.retentionTimeInMinutes;
+    const isNeeded = ({ part, id }) => waiting.some((own) => own.part === part && own.id === id);
+    const isGoverned = await governedBy(step, "retention");
+    // A log only loses its start.
+    const released = stored.filter(
+      (own, index) =>
+        isGoverned(own) &&
+        minutes >= 0 &&
+        own.timeMs < nowMs - minutes * 60_000 &&
+        !sharingEntries(stored.slice(0, index + 1).filter(within(own.part)), stored.filter(isNeeded)).length,
+    );
+    expect(effect.entries).toBe(entries(released).length);
+    expect(without(without(stored, after.stored).filter(isGoverned), released)).toEqual([]);
   },
 
   async ageQuota(step) {

@@ -117,8 +117,15 @@ const REPAIRS = {
     const isRefused = action === "retry" && letters.isUnread;
     if (selected.length > 0) {
       const text = expect.stringMatching(isRefused ? "letters stay open" : ` ${selected.length} dead letters? `);
-      expect(await letters.command(flags, { answer: () => "n" })).toMatchObject({ code: 1, text, writes: [] });
+      const asked = await letters.command(flags, { answer: () => "n" });
+      expect(asked).toMatchObject({ code: 1, text, writes: [] });
       if (isRefused) return;
+      const effect = {
+        dismiss: "without sending them",
+        retry: "orders-billing-RETRY. No worker",
+        resend: ", not only billing.",
+      };
+      expect(asked.text).toContain(effect[action]);
     }
     // A second run only selects the same letters if neither a count nor an id decides.
     const isInterrupted = failsAt !== undefined && action === "retry" && count === undefined && !chosen;
@@ -225,8 +232,7 @@ async function expectReplay(world, before, { name, subscription }, since, mayRef
 /** Moves all topics and clients to a new cluster. */
 async function expectMove(world, before) {
   await using second = await world.startSecond();
-  const move = (...flags) =>
-    world.command(["move", "--to", second.serviceUrl, "--to-admin-url", second.adminUrl, ...flags]);
+  const { move } = second;
   const settingsOf = async (side) =>
     Object.fromEntries(
       Object.entries(await readSetUp(side)).map(([name, { bytes, subscriptions, policies, ...rest }]) => [name, rest]),

@@ -16,7 +16,7 @@ import { wholeNumberIn } from "../support/suite-options.ts";
 
 // Simulated time would run on while a command waits for one of these modules.
 await Promise.all([
-  ...["apply", "dead-letters", "move", "replay", "topics"].map(commandNamed),
+  ...["apply", "dead-letters", "move", "replay", "schema", "topics"].map(commandNamed),
   import("@pulsewire/client/codecs"),
   import("../../packages/server/src/cli/schema-rules.ts"),
   import("../../packages/tools/src/apply/run-apply.ts"),
@@ -62,8 +62,11 @@ export async function inWorld(settings, test): Promise<void> {
     const { adminUrl, serviceUrl } = first;
     const get = (path) => network.fetch(new Request(new URL(path, adminUrl)));
     using _ = vi.spyOn(globalThis, "fetch").mockImplementation(get);
+    const command = ([name, ...args], user) =>
+      runCommand(name, [...args, "--admin-url", adminUrl, "--url", serviceUrl], runtime, user);
     await test({
       ...first,
+      command,
       clock,
       console: { admin: first.admin, client: async () => first.client, url: adminUrl, headers: {}, get },
       /** Returns a client whose clock shows another time. */
@@ -72,10 +75,13 @@ export async function inWorld(settings, test): Promise<void> {
         simulation.skew("past", timeMs - clock.now());
         return new PulsarClient({ serviceUrl, runtime: past });
       },
-      startSecond: () => startSide(simulation, "second", settings),
+      async startSecond() {
+        const second = await startSide(simulation, "second", settings);
+        const move = (...flags) =>
+          command(["move", "--to", second.serviceUrl, "--to-admin-url", second.adminUrl, ...flags]);
+        return { ...second, move };
+      },
       nextSlot: () => pause(clock, SLOT_MS - ((simulation.elapsedMs + SLOT_MS - 10_000) % SLOT_MS)),
-      command: ([name, ...args], user) =>
-        runCommand(name, [...args, "--admin-url", adminUrl, "--url", serviceUrl], runtime, user),
     });
   };
   await simulation.finish(run(), 100 * SLOT_MS);

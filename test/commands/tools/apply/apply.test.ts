@@ -99,6 +99,14 @@ test("fails after four passes that leave a difference, and at once without a rig
   expect(denied.text).not.toContain("Still to do");
 });
 
+test("fails if another run creates the topic with other partitions", async ({ apply, admin }) => {
+  const user = refusing("/partitions", 409, () => admin.topics.create("orders"));
+  const run = await apply([subscribed(owned("orders", { partitions: 2 }), "billing"), owned("mails")], [], user);
+  expect(run).toMatchObject(
+    said(1, /mails\n.* without partitions.*Still to do:\nConflict: orders .*has no partitions/s),
+  );
+});
+
 test("takes no step of a later plan that was only confirmed for another topic", async ({ apply, admin, client }) => {
   for (const name of ["full", "empty"]) await admin.subscriptions.create(name, "kept");
   await client.send("full", "a");

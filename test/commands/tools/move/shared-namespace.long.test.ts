@@ -42,23 +42,6 @@ async function refusal(...flags: string[]): Promise<string> {
 }
 
 describe("a move into a namespace with other topics", { timeout: 30_000 }, () => {
-  it("names each policy that would change, also those that only the switch sets", async () => {
-    await target.admin.topics.create(THEIRS);
-    const { namespaces, resourceGroups } = source.admin;
-    await namespaces.setPolicy(SPACE, "messageTTL", 60);
-    await namespaces.setPolicy(SPACE, "maxProducersPerTopic", 2);
-    await namespaces.setPolicy(SPACE, "delayedDelivery", DELAYS);
-    await namespaces.setBacklogQuota(SPACE, { limitSize: 1e6, limitTime: -1, policy: "consumer_backlog_eviction" });
-    await resourceGroups.set("slow", { publishRateInMsgs: 1 });
-    await namespaces.setResourceGroup(SPACE, "slow");
-    const [, ...lines] = (await refusal()).split("\n");
-    expect(lines).toEqual(
-      ["messageTTL", "delayedDelivery", "maxProducersPerTopic", "backlog quota", "resource group slow"].map((policy) =>
-        expect.stringMatching(new RegExp(`${policy}.*${THEIRS}.*set it on the topics$`)),
-      ),
-    );
-  });
-
   it.each([
     [THEIRS, `persistent/${SPACE}/invoices/partitions`, 3],
     [`non-persistent://${SPACE}/prices`, `non-persistent/${SPACE}/prices`, undefined],
@@ -96,10 +79,9 @@ describe("a move into a namespace with other topics", { timeout: 30_000 }, () =>
     expect(await target.admin.request("GET", `/admin/v2/persistent/${SPACE}/clicks/properties`)).toEqual({});
   });
 
-  it("does not reserve a subscription's name that is open to all roles in the target", async () => {
+  it("adds a role to a subscription's name that the target has already reserved", async () => {
     await target.admin.subscriptions.create(THEIRS, "counter");
     await source.admin.namespaces.grantOnSubscription(SPACE, "counter", ["shop"]);
-    expect(await refusal()).toContain(`reserve the subscriptions counter in ${SPACE} for shop, also for ${THEIRS}`);
     await target.admin.namespaces.grantOnSubscription(SPACE, "counter", ["accounting"]);
     await moved();
     expect(await target.admin.namespaces.subscriptionPermissions(SPACE)).toEqual({ counter: ["accounting", "shop"] });

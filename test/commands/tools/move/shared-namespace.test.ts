@@ -1,7 +1,8 @@
-// Which topics make a namespace shared. `shared-namespace.long.test.ts` runs the whole command.
+// Which topics make a namespace shared, and what a move then refuses. The long test beside this file has whole moves.
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, it } from "vitest";
 import { readOtherTopics } from "../../../../packages/tools/src/move/shared-namespace.ts";
+import { inWorld } from "../../../oracles/world.ts";
 
 const full = (name) => `persistent://public/default/${name}`;
 
@@ -20,3 +21,32 @@ it("finds the target's own topics in each stage, unless clients have created the
   expect(await othersIn({ stage: "switching", isShared: true })).toEqual(both);
   expect(await othersIn({ stage: "switching", isShared: false })).toEqual([]);
 });
+
+it("names each policy that would change, also those that only the switch sets, and each name that it would reserve", () =>
+  inWorld({}, async ({ admin, startSecond }) => {
+    await using target = await startSecond();
+    const space = "public/default";
+    await admin.subscriptions.create("clicks", "counter");
+    await target.admin.subscriptions.create("invoices", "counter");
+    await admin.namespaces.setPolicy(space, "messageTTL", 60);
+    await admin.namespaces.setPolicy(space, "maxProducersPerTopic", 2);
+    await admin.namespaces.setPolicy(space, "delayedDelivery", { active: true, tickTime: 1000 });
+    await admin.namespaces.setBacklogQuota(space, { limitSize: 1e6, limitTime: -1, policy: "producer_exception" });
+    await admin.resourceGroups.set("slow", { publishRateInMsgs: 1 });
+    await admin.namespaces.setResourceGroup(space, "slow");
+    await admin.namespaces.grantOnSubscription(space, "counter", ["shop"]);
+    const before = await target.admin.namespaces.get(space);
+    const { code, text } = await target.move();
+    const policies = ["messageTTL", "delayedDelivery", "maxProducersPerTopic", "backlog quota", "resource group slow"];
+    const lines = [
+      "^Nothing was changed",
+      ...policies.map((policy) => `${policy}.*also for ${full("invoices")}, which.*set it on the topics$`),
+      `reserve the subscriptions counter in ${space} for shop, also for ${full("invoices")}`,
+    ];
+    expect([code, text.split("\n").length]).toEqual([1, lines.length]);
+    for (const line of lines) expect(text).toMatch(new RegExp(line, "m"));
+    expect(await target.admin.namespaces.get(space)).toEqual(before);
+    await target.admin.topics.create("mails");
+    await target.admin.namespaces.grantOnSubscription(space, "counter", ["accounting"]);
+    expect((await target.move()).text).toMatch(/^(?!.*reserve).*invoices and 1 /s);
+  }));

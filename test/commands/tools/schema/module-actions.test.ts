@@ -1,0 +1,33 @@
+// The way through `schema check` and `schema upload` for modules. `module-verdicts.long.test.ts` has all kinds of changes.
+import { defineTopic, jsonSchema } from "@pulsewire/client";
+import { expect, it } from "vitest";
+import { z } from "zod";
+import "../../../../packages/tools/src/schema/run-schema.ts";
+import { useHostedModules } from "../../../oracles/hosted-modules.ts";
+import { inWorld } from "../../../oracles/world.ts";
+
+const host = useHostedModules();
+const withPaid = (fields) => {
+  const placed = z.object({ type: z.literal("placed"), id: z.string() });
+  const paid = z.object({ type: z.literal("paid"), ...fields });
+  return { events: defineTopic("events", { schema: jsonSchema(z.discriminatedUnion("type", [placed, paid])) }) };
+};
+
+it("uploads the schema of a module, and then accepts only the changes that its events allow", () =>
+  inWorld({}, async ({ admin, command }) => {
+    const schema = (action, fields, ...flags) => command(["schema", action, host("shop", withPaid(fields)), ...flags]);
+    const verdict = async (fields) => {
+      const { code, stdout } = await schema("check", fields, "--json");
+      return { code, ...JSON.parse(stdout).topics[0] };
+    };
+    const iban = z.string();
+    await admin.topics.create("events");
+    expect(await schema("upload", { iban })).toMatchObject({ code: 0 });
+    const accepted = { code: 0, compatible: true, acceptsProducers: true, acceptsConsumers: true, wrongValues: [] };
+    const wider = await verdict({ iban, note: z.string().optional() });
+    expect([wider, wider.unchecked.map(({ kind }) => kind)]).toMatchObject([accepted, ["values", "refinements"]]);
+    const refused = await verdict({ iban, id: z.string() });
+    expect(refused).toMatchObject({ code: 1, compatible: false, acceptsProducers: true });
+    expect(refused.report.join("\n")).toMatch(/^events in \S+ is incompatible.*event with type "paid".*id/s);
+    expect(await schema("upload", { iban, id: z.string() })).toMatchObject({ code: 1, writes: [] });
+  }));
