@@ -197,7 +197,7 @@ const steps = fc.tuple(
 
 property(
   "announces what each change drops, and drops nothing else",
-  [3, 24, 41],
+  [3, 6, 41],
   fc.tuple(clusters, steps),
   ([shape, changes]) =>
     inCluster(shape, async (world) => {

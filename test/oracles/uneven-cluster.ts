@@ -69,7 +69,7 @@ const letters = fc.record({
   entries: several(fc.record({ entry, part: fc.nat(1), origin: fc.nat(2), isForeign: oneIn(5) }), 3, 6),
 });
 
-const cluster = { topics: several(topic, 2, 3), policies, scannedMax: oneOf(2, 10_000) };
+const cluster = { topics: several(topic, 2, 3), policies, scannedMax: oneOf(1, 1, 2, 10_000) };
 export const clusters = fc.record({ ...cluster, letters: maybe(letters, 4) });
 export const clustersWithLetters = fc.record({ ...cluster, letters });
 
