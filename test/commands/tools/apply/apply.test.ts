@@ -110,10 +110,10 @@ test("fails if another run creates the topic with other partitions", async ({ ap
 test("takes no step of a later plan that was only confirmed for another topic", async ({ apply, admin, client }) => {
   for (const name of ["full", "empty"]) await admin.subscriptions.create(name, "kept");
   await client.send("full", "a");
-  const module = ["full", "empty"].map((name) => owned(name, { policies: { messageTTL: 60 } }));
+  const module = ["full", "empty"].map((name) => owned(name, { policies: { messageTTL: 60, compactionThreshold: 9 } }));
   const user = { ...refusing("/empty/messageTTL", 500, () => client.send("empty", "b")), answer: () => "y" };
   const run = await apply(module, [], user);
-  expect([run, run.writes.length]).toMatchObject([said(1, "need a confirmation"), 2]);
+  expect([run, run.writes.length]).toMatchObject([said(1, "need a confirmation"), 3]);
 });
 
 test("plans again after a write that is lost, and after a plan that fails", async ({ apply }) => {
