@@ -59,3 +59,32 @@ test("the previews include all segments of a scalable topic, and do not report u
   const parts = await partsOf(cluster, await usersTopics(cluster, [SCOPE.namespace]));
   expect(deletionLoss(parts ?? [])).toMatchObject({ entries: undefined, subscriptions: 2, backlog: 11 });
 });
+
+test("the preview of a jump in time counts a topic that has a partition without a backlog", async () => {
+  await using server = await startCluster();
+  const cluster = new Cluster(server.adminUrl, undefined);
+  await using _ = await cluster.client();
+  await cluster.admin.namespaces.setPolicy(SCOPE.namespace, "messageTTL", 3600);
+  await cluster.admin.topics.createPartitioned("orders", 3);
+  for (const [index, count] of [0, 2, 1].entries()) await fill(cluster, `orders-partition-${index}`, count);
+
+  expect(await expiringUntil(cluster, Date.now() + DAY_MS)).toBe(3);
+});
+
+test.for([
+  { ttl: 3600, limitTime: 604_800, policy: "consumer_backlog_eviction", dropped: 2 },
+  { ttl: 604_800, limitTime: 3600, policy: "consumer_backlog_eviction", dropped: 2 },
+  { ttl: 0, limitTime: 3600, policy: "consumer_backlog_eviction", dropped: 2 },
+  { ttl: 604_800, limitTime: 3600, policy: "producer_exception", dropped: 0 },
+] as const)("the preview of a jump by a day uses the shortest limit that drops entries: %j", async (row) => {
+  const { ttl, limitTime, policy, dropped } = row;
+  await using server = await startCluster();
+  const cluster = new Cluster(server.adminUrl, undefined);
+  await using _ = await cluster.client();
+  await fill(cluster, "orders", 2);
+  await cluster.admin.namespaces.setPolicy(SCOPE.namespace, "messageTTL", ttl);
+  const path = `/admin/v2/namespaces/${SCOPE.namespace}/backlogQuota?backlogQuotaType=message_age`;
+  await cluster.admin.request("POST", path, { body: { limitSize: -1, limitTime, policy } });
+
+  expect(await expiringUntil(cluster, Date.now() + DAY_MS)).toBe(dropped);
+});

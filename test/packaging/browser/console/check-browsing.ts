@@ -176,6 +176,7 @@ export function testBrowsing(open: () => Promise<Browsing>): void {
       await view.open(`topic/settings?topic=${topic}`);
       await view.page.getByRole("button", { name: /^Delete/ }).click();
       await view.shows(/Lost for good: 2 entries of compacted data \(\d+ B\)\./);
+      await view.shows("Messages that arrive later go too", "treats compacted data as a loss");
     },
   );
 }

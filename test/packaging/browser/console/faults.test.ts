@@ -154,6 +154,18 @@ it("names the nodes that an active fault was started with", async () => {
   ]);
 });
 
+it("ends only the chosen one of several faults", async () => {
+  await using cluster = await startWithControl({ consoleControl: true });
+  const { view, page, change } = await open(cluster);
+  for (const port of [3181, 3182, 3183]) await change(`Slow by 500 ms 127.0.0.1:${port}`);
+  await view.shows("3 active faults");
+  const ended = page.waitForResponse((response) => response.request().method() === "DELETE");
+  await page.locator(".active-faults li", { hasText: ":3182" }).getByRole("button", { name: "End" }).click();
+  await ended;
+  const { faults } = await (await fetch(`${cluster.adminUrl}/control/`)).json();
+  expect(faults).toMatchObject([{ fields: { bookie: 0 } }, { fields: { bookie: 2 } }]);
+});
+
 it("controls a server that has restarted on the same ports", async () => {
   await using before = await startWithControl({ consoleControl: true });
   const { view, page, button, change } = await open(before);

@@ -13,10 +13,11 @@ import { launchChromium } from "../../../support/chromium.ts";
 import { outputOf } from "../../../support/process.ts";
 import { firstOf, forSuite } from "../../../support/suite-options.ts";
 import { openPage } from "../open-page.ts";
+import { signIn } from "./check-access.ts";
 import { CONFIRMATIONS, checkConfirmation } from "./confirmation-table.ts";
 import { ConsolePage } from "./console-page.ts";
 import { checkForm, FORMS } from "./form-table.ts";
-import { type Driver, inScene } from "./user.ts";
+import { type Driver, GUARDED, inScene } from "./user.ts";
 
 beforeAll(async () => {
   await outputOf(process.execPath, ["packages/console/scripts/build.mjs", "--if-needed"], root);
@@ -102,6 +103,46 @@ it("asks for the name if it cannot count, and reports a failure after the dialog
   await page.getByRole("region", { name: "Actions" }).getByText("Topic is fenced").waitFor();
   await view.isAccessible("a report");
   expect(await admin.subscriptions.list("orders")).toEqual(["billing"]);
+
+  await page.unrouteAll();
+  await button("Delete topic…").click();
+  await button("Delete the topic").click();
+  await view.shows("Done.");
+  const reports = await page.getByRole("region", { name: "Actions" }).textContent();
+  expect(reports, "keeps the failure beside a later success").toMatch(/Topic is fenced.*Done\./);
+});
+
+it("doubts that a tenant can be deleted if the cluster reports only one of the two settings", async () => {
+  const { view, page, button } = await start();
+  await page.route(/configuration\/runtime/, (route) =>
+    route.fulfill({ json: { forceDeleteNamespaceAllowed: "true" } }),
+  );
+  await view.open("tenants");
+  await page.getByLabel("Tenant public").getByRole("button", { name: "Delete…" }).first().click();
+  await view.shows("Schemas, policies and permissions are deleted too");
+  expect(await page.getByRole("dialog").textContent()).toContain("cannot know whether the cluster allows this");
+  expect(await button("Delete the tenant").isDisabled()).toBe(true);
+});
+
+it("does not send a token to a cluster below another path of the same proxy", async () => {
+  await using cluster = await startCluster(GUARDED);
+  const page = await openPage(browser());
+  const tokens = new Set<string>();
+  await page.route(/\/(staging|production)\//, (route) => {
+    const url = route.request().url();
+    const { authorization } = route.request().headers();
+    if (authorization !== undefined) tokens.add(`${new URL(url).pathname.split("/")[1]}: ${authorization}`);
+    return route.continue({ url: url.replace(/\/(staging|production)\//, "/") });
+  });
+  const staging = new ConsolePage(page, { adminUrl: `${cluster.adminUrl}/staging` });
+  await staging.open("tenants");
+  await signIn(page, "admin");
+  await page.getByLabel("Tenant public").waitFor();
+  await new ConsolePage(page, { adminUrl: `${cluster.adminUrl}/production` }).open("tenants");
+  await page.getByLabel("Token").or(page.getByLabel("Tenant public")).waitFor();
+  expect([...tokens]).toEqual(["staging: Bearer admin"]);
+  await staging.open("tenants");
+  await page.getByLabel("Tenant public").waitFor();
 });
 
 it("starts a count two seconds after the last one has ended", async () => {
@@ -195,18 +236,21 @@ it("moves a subscription to its start although the unused time is incomplete", a
   await page.getByRole("dialog").waitFor({ state: "detached" });
 });
 
-it("proposes and judges the time of a seek by the cluster's clock", async () => {
+it.for([
+  ["Asia/Kolkata", "+05:30"],
+  ["Pacific/Honolulu", "-10:00"],
+])("proposes and judges the time of a seek by the cluster's clock in %s", async ([timezoneId, offset]) => {
   await using cluster = await startWithControl({ consoleControl: true, controlPort: 0 });
   await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
   await new PulsarAdmin({ serviceUrl: cluster.adminUrl }).subscriptions.create("orders", "billing");
   await client.send("orders", "a day old");
   await client.close();
   await fetch(`${cluster.controlUrl}/time`, { method: "POST", body: JSON.stringify({ advanceMs: 86_400_000 }) });
-  const view = new ConsolePage(await openPage(browser(), { timezoneId: "UTC" }), cluster);
+  const view = new ConsolePage(await openPage(browser(), { timezoneId }), cluster);
   await view.open("topic/subscriptions?topic=orders");
   await view.shows("Cluster time");
   await view.page.getByRole("button", { name: "Seek…" }).click();
-  const proposedMs = Date.parse(`${await view.page.getByLabel("Time", { exact: true }).inputValue()}Z`);
+  const proposedMs = Date.parse(`${await view.page.getByLabel("Time", { exact: true }).inputValue()}${offset}`);
   expect(Math.round((proposedMs - Date.now()) / 3_600_000)).toBe(24);
   await view.shows("Consumers never receive 1 entry");
   expect(await view.page.getByText("Messages that arrive later go too").count()).toBe(0);
