@@ -60,7 +60,10 @@ it("records a limited number of steps, and forgets them with the faults when the
   const faults = new NamedFaults(() => current);
   await faults.start({ type: "holdReceipt" });
   for (let i = 0; i < STEPS_MAX; i++) faults.note({ type: "addBroker", fields: {} });
-  expect([faults.steps.length, faults.list()]).toEqual([STEPS_MAX, [{ id: 1, type: "holdReceipt", hits: 2 }]]);
+  expect([faults.steps.length, faults.list()]).toEqual([
+    STEPS_MAX,
+    [{ id: 1, type: "holdReceipt", hits: 2, fields: {} }],
+  ]);
   current = { ...current };
   expect([faults.steps, faults.list()]).toEqual([[], []]);
   await expect(faults.end(1)).rejects.toMatchObject({ status: 404 });

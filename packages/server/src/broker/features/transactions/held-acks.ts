@@ -130,9 +130,12 @@ export class HeldAcks {
   #add(ack: HeldAck): void {
     const { position, ackSet = [] } = ack;
     const entry = this.#entries.get(position);
-    if (entry === undefined) return this.#entries.set(position, { acks: [ack], left: ackSet });
-    entry.acks.push(ack);
-    entry.left = intersection(entry.left, ackSet);
+    if (entry === undefined) {
+      this.#entries.set(position, { acks: [ack], left: ackSet });
+    } else {
+      entry.acks.push(ack);
+      entry.left = intersection(entry.left, ackSet);
+    }
   }
 
   #acksOf(transaction: string): TransactionAcks {
