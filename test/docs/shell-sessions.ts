@@ -45,7 +45,7 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     ],
     prints: ["OLDEST", "Sent back 1 of 1", "This repeats 2 entries", "Sent back 2 of 2"],
   },
-  "docs/guides/capacity.md": { steps: [0], prints: ["Loss of a bookie (bookie-loss)"] },
+  "docs/labs/overview.md": { steps: [0], prints: ["Loss of a bookie (bookie-loss)"] },
   "docs/guides/durability.md": {
     steps: [
       0,
@@ -140,12 +140,12 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     steps: [0, 1, 2, "pulsewire admin namespaces permissions shop/orders"],
     prints: ["web"],
   },
-  "docs/guides/shadow-topics.md": {
+  "docs/guides/admin.md": {
     steps: [BACKLOG, "start --seed seed.yaml", 0, read("orders-for-reports")],
     prints: ["42 apples"],
     needsRealAdmin: true,
   },
-  "docs/guides/storage.md": { steps: ["start --bookies 4", 0] },
+  "docs/reference/storage.md": { steps: ["start --bookies 4", 0] },
   "docs/guides/troubleshooting.md": {
     steps: [BACKLOG, `${OTHER} --seed seed.yaml`, 0, "start --seed seed.yaml", 1],
     prints: ["No consumer is connected to billing", '"summary"'],
@@ -169,7 +169,7 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     steps: ["start", 0, "pulsewire admin namespaces permissions pulsar/system"],
     prints: ["orders"],
   },
-  "docs/reference/admin-command.md": {
+  "docs/reference/commands.md": {
     steps: ["start", 0, "pulsewire admin topics subscriptions shop/orders/placed"],
     prints: ["billing"],
   },

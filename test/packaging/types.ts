@@ -155,7 +155,7 @@ export const names: [
 export const level: Pulsar.LogLevel.INFO = Pulsar.LogLevel.INFO;
 `;
 
-/** The oldest version that docs/reference/versioning.md promises. */
+/** The oldest version that docs/reference/platforms.md promises. */
 const OLDEST_TYPESCRIPT = "5.4.5";
 
 const NODE = ["esm.mts", "cjs.cts"];

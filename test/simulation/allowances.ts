@@ -32,7 +32,7 @@ const LIST = {
     excuses: "A replicated subscription passes an unacknowledged message that names its regions.",
     limitOf: "Pulsar",
     because: "Regions exchange only positions, which say nothing about a message that one of them never got.",
-    source: "reference/replication.md#replicated-subscriptions",
+    source: "guides/geo-replication.md#replicated-subscriptions",
   },
   flippedBits: {
     of: ["storage"],
@@ -177,14 +177,14 @@ const LIST = {
     excuses: "A message gets more attempts while its dead-letter topic is missing.",
     limitOf: "client",
     because: "The message stays unacknowledged until its letter is stored. Only order by key keeps it from returning.",
-    source: "reference/outages.md#the-dead-letter-topic",
+    source: "reference/delivery.md#the-dead-letter-topic",
   },
   timedOutCall: {
     of: ["workers"],
     excuses: "A call that has timed out overlaps its retry, later messages of its key, or the end of a loop's drain.",
     limitOf: "client",
     because: "The client cannot stop a call, and gives up its message at the time limit. A batch gets another minute.",
-    source: "reference/outages.md#slow-calls",
+    source: "reference/delivery.md#slow-calls",
   },
   acknowledgementAfterReset: {
     of: ["workers"],
@@ -219,35 +219,35 @@ const LIST = {
     excuses: "An outage with plain errors or timeouts makes a dead letter, or uses some of its attempts.",
     limitOf: "breaker",
     because: "The breaker needs more than five different messages to see an outage. The failures before that count.",
-    source: "reference/outages.md#the-circuit-breaker",
+    source: "reference/delivery.md#the-circuit-breaker",
   },
   breakerLetterFreesKey: {
     of: ["workers"],
     excuses: "The next message of a key starts just before the dead letter that an outage has caused is seen.",
     limitOf: "breaker",
     because: "The failures before the breaker opens use attempts.",
-    source: "reference/outages.md#the-circuit-breaker",
+    source: "reference/delivery.md#the-circuit-breaker",
   },
   breakerExcusesFailure: {
     of: ["workers"],
     excuses: "A failure has neither a count nor a delay during a suspicion, or a last attempt is repeated.",
     limitOf: "breaker",
     because: "The breaker takes a series of bad messages for an outage.",
-    source: "reference/outages.md#the-circuit-breaker",
+    source: "reference/delivery.md#the-circuit-breaker",
   },
   breakerChangesCounts: {
     of: ["workers"],
     excuses: "With one worker and no faults, a message has any number of attempts, successes and dead letters.",
     limitOf: "breaker",
     because: "The breaker decides which failures count.",
-    source: "reference/outages.md#the-circuit-breaker",
+    source: "reference/delivery.md#the-circuit-breaker",
   },
   breakerOpensLate: {
     of: ["workers"],
     excuses: "`health()` names an outage `failingHandler`, or gives it another `since`.",
     limitOf: "breaker",
     because: "The breaker opens only after a series of failures, which can be slow or begin before the outage.",
-    source: "reference/outages.md#the-circuit-breaker",
+    source: "reference/delivery.md#the-circuit-breaker",
   },
 
   emptyPartition: {
@@ -318,7 +318,7 @@ const LIST = {
     excuses: "A producer whose name is taken waits 10 seconds, or 90 on Pulsar 2.10.",
     limitOf: "Pulsar",
     because: "A broker keeps the name for the producer's own dead connection until it notices that it is dead.",
-    source: "reference/producers.md#another-topic-with-the-same-name",
+    source: "guides/sending.md#another-topic-with-the-same-name",
   },
   fencingRejectsWaiters: {
     of: ["clients"],
@@ -332,7 +332,7 @@ const LIST = {
     excuses: "The sends of a leader wait or fail after its rival has got the topic, or after a switch of clusters.",
     limitOf: "Pulsar",
     because: "A broker gives the topic to a waiting producer while the current one reconnects.",
-    source: "reference/producers.md#exclusive-access",
+    source: "guides/sending.md#exclusive-access",
   },
   tableNeedsRoundTrips: {
     of: ["clients"],
@@ -374,7 +374,7 @@ const LIST = {
     excuses: "A send fails together with an earlier one that has met an outage.",
     limitOf: "client",
     because: "A timeout also rejects the messages behind it, so that they can be sent again in order.",
-    source: "reference/producers.md#the-send-timeout",
+    source: "guides/sending.md#the-send-timeout",
   },
   shortSendTimeout: {
     of: ["clients"],
@@ -388,7 +388,7 @@ const LIST = {
     excuses: "The time limit of a call that meets a freeze grows by an eighth, at least by 250 ms.",
     limitOf: "client",
     because: "The client gives the broker time to answer after the freeze.",
-    source: "reference/producers.md#the-send-timeout",
+    source: "guides/sending.md#the-send-timeout",
   },
   unusedToken: {
     of: ["clients"],

@@ -1,6 +1,6 @@
 /** A probe on which the clients differ. */
 export interface Difference {
-  /** The first cell of its row in docs/reference/pulsar-client.md. */
+  /** The first cell of its row in docs/guides/migrating-from-pulsar-client.md. */
   readonly row: string;
   readonly official: unknown;
   readonly ours: unknown;
