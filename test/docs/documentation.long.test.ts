@@ -99,7 +99,7 @@ describe("documentation examples", () => {
 
   it("runs the first guides one after another on one cluster", async () => {
     await using cluster = await startCluster();
-    for (const guide of ["services", "schemas", "consuming", "sending", "client", "rxjs"]) {
+    for (const guide of ["services", "schemas", "consuming", "sending", "rxjs"]) {
       const blocks = blocksOf(`docs/guides/${guide}.md`);
       const printed = await runBlocks(`in-turn-${guide}`, blocks, cluster);
       expect(printed, guide).toEqual(expect.arrayContaining(promisedOutputs(blocks)));

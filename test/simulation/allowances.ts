@@ -25,7 +25,7 @@ const LIST = {
     excuses: "On Key_Shared, a message overtakes one of its key if either is in a batch that starts with another key.",
     limitOf: "Pulsar",
     because: "A broker dispatches a batch as a whole, by a single key.",
-    source: "reference/delivery.md#defaults-of-a-definition",
+    source: "guides/sending.md#batches-and-order",
   },
   selectiveReplication: {
     of: ["regions"],
@@ -290,7 +290,7 @@ const LIST = {
     excuses: "After a topic is created again, a durable consumer applies `Latest`, and a table view keeps old keys.",
     limitOf: "Pulsar",
     because: "The protocol does not tell a new topic from a trimmed one, or from a deleted subscription.",
-    source: "reference/positions.md#what-the-client-does-with-a-position",
+    source: "reference/positions.md#durable-consumers",
   },
   trimmedKey: {
     of: ["clients"],

@@ -233,8 +233,8 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
 
   /**
    * Deletes the subscription and closes the consumer. Rejects if other consumers are connected, unless `force` is set.
-   * Aborts the `signal` of each running handler, and then waits for those handlers as `close` does. Also deletes the
-   * subscription on the retry topic.
+   * Aborts the `signal` of each running handler that has not acknowledged its message, and then waits for the handlers
+   * as `close` does. Also deletes the subscription on the retry topic.
    */
   unsubscribe(options?: UnsubscribeOptions): Promise<void>;
   /**
