@@ -10,8 +10,10 @@ it.each(LABS.map((lab) => [lab.name, lab] as const))("%s ends as documented", as
   const failed = report.steps.flatMap(({ claims }) => claims.filter(({ holds }) => !holds));
   expect(failed).toEqual([]);
   expect(report.passed).toBe(true);
-  const page = readFileSync(new URL(`../../../../docs/labs/${lab.name}.md`, import.meta.url), "utf8");
-  const documented = shapesOf(page.match(/^(WARN|INFO) .*/gm) ?? []);
+  const page = readFileSync(new URL("../../../../docs/labs/overview.md", import.meta.url), "utf8");
+  // The command `lab` makes the link to this section from the title.
+  const section = page.split("\n## ").find((text) => text.startsWith(`${lab.title}\n`)) ?? "";
+  const documented = shapesOf(section.match(/^(WARN|INFO) .*/gm) ?? []);
   expect(documented.at(-1)).toContain("Ended after");
   const printed = report.steps.flatMap((step) => describeStep(step, report.metrics).split(/\n */));
   expect(shapesOf(printed).filter((line) => documented.includes(line))).toEqual(documented);

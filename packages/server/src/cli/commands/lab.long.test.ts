@@ -19,7 +19,7 @@ it("runs a lab, prints its steps and draws a graph", async () => {
     expect(output).toContain(
       "2. One bookie answers a second late.\n   ✓ messages are confirmed at once, by the other two",
     );
-    expect(output).toContain("docs/labs/slow-bookie.md");
+    expect(output).toContain("docs/labs/overview.md#slow-bookie ");
     expect(code).toBe(0);
     expect(readFileSync(file, "utf8")).toMatch(/^<svg [\s\S]*pulsar_storage_write_latency[\s\S]*<\/svg>\n$/);
   } finally {

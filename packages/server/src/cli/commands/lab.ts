@@ -76,8 +76,9 @@ function write(path: string, content: string): void {
   }
 }
 
-function conclude({ name, passed }: LabReport): number {
+function conclude({ title, passed }: LabReport): number {
   if (!passed) return failure("\nThe outcome is not as expected.");
-  console.log(`\nWhat to do in production: see docs/labs/${name}.md in Pulsewire's repository.`);
+  const section = title.toLowerCase().replaceAll(" ", "-");
+  console.log(`\nWhat to do in production: see docs/labs/overview.md#${section} in Pulsewire's repository.`);
   return 0;
 }
