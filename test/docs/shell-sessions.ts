@@ -45,7 +45,7 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     ],
     prints: ["OLDEST", "Sent back 1 of 1", "This repeats 2 entries", "Sent back 2 of 2"],
   },
-  "docs/labs/overview.md": { steps: [0], prints: ["Loss of a bookie (bookie-loss)"] },
+  "docs/labs/overview.md": { steps: [0, 1], prints: ["#storage-pinned-by-one-message", "(bookie-loss)"] },
   "docs/guides/durability.md": {
     steps: [
       0,

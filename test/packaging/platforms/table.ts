@@ -14,6 +14,24 @@ const REMEDIES: Readonly<Record<string, string>> = {
   "ZSTD, sending": "use LZ4, ZLIB or SNAPPY",
 };
 
+/** The features that the manual promises for all platforms, above its table. */
+const EVERYWHERE = [
+  "`ws://`",
+  "Bytes, strings, booleans, numbers",
+  "Dates and times",
+  "JSON, with zod or an Avro schema",
+  "Avro",
+  "Protobuf, with protobufjs",
+  "Protobuf, with generated messages",
+  "Key and value",
+  "LZ4, ZLIB, Snappy",
+  "ZSTD, receiving",
+  "Chunks",
+  "Encryption",
+  "RxJS",
+  "Admin client",
+];
+
 function expectColumn(name: string, results: Results, exceptions: Results = {}): void {
   const manual = readFileSync(join(root, "docs", "reference", "platforms.md"), "utf8");
   const lines = /^\| feature \|.*(\n\|.*)+/m.exec(manual)?.[0].split("\n") ?? [];
@@ -28,7 +46,7 @@ function expectColumn(name: string, results: Results, exceptions: Results = {}):
     const cell = exceptions[feature] ?? cells[head.indexOf(name)];
     return cell === "–" ? [] : [[feature, cell === "no" ? expect.stringContaining(REMEDIES[feature] as string) : cell]];
   });
-  expect(results).toEqual(Object.fromEntries(expected));
+  expect(results).toEqual(Object.fromEntries([...EVERYWHERE.map((feature) => [feature, "yes"]), ...expected]));
 }
 
 export function testPlatforms(): void {
