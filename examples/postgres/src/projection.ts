@@ -37,7 +37,7 @@ async function count(message: Message<Order>): Promise<void> {
   const { producerName, messageId, properties } = message;
   if (producerName !== "outbox") return console.warn(`Skipping ${messageId}, which is not from the outbox`);
   const { value } = message; // Only now, because that of a foreign message can fail to decode.
-  // After a failover, the relay can repeat an event. Events of version 0.3.0 have no id of their own.
+  // After a failover, the relay can repeat an event. An event can lack an id of its own.
   const eventId = properties.eventId ?? messageId.toString();
   const added = await db.query("INSERT INTO totals_events VALUES ($1) ON CONFLICT DO NOTHING", [eventId]);
   if (added.rowCount === 0) return;

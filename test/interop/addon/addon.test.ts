@@ -71,7 +71,7 @@ describe("probes", () => {
       expect(JSON.stringify(official)).not.toMatch(/^"fails:/);
       if (difference === undefined) return expect(ours).toEqual(official);
       expect({ row: difference.row, official, ours }).toEqual(difference);
-      const page = readFileSync(join(root, "docs", "reference", "pulsar-client.md"), "utf8");
+      const page = readFileSync(join(root, "docs", "guides", "migrating-from-pulsar-client.md"), "utf8");
       expect(page).toContain(`\n| ${difference.row} |`);
     });
   }

@@ -57,7 +57,7 @@ const { passed, failed, known, skipped } = verdicts.counts;
 if (!verdicts.hasEnded) console.error("The tests did not run to their end.");
 if (failed > 0) console.log(`The stack traces are in ${env.LOGS}.`);
 console.log(
-  `${known} cases differ as docs/unsupported.md says, and ${skipped} cannot run on a server in another process.`,
+  `${known} cases differ as test/interop/broker-suite/README.md says, and ${skipped} cannot run on a server in another process.`,
 );
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = verdicts.hasEnded ? exitCodeOf(passed, failed) : 1;

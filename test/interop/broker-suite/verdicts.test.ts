@@ -18,5 +18,5 @@ it("accepts a failed test or set-up of Pulsar only if it is listed with that sta
 it("documents each test of Pulsar that is known to fail", () => {
   const failing = read("broker-suite/known-results.tsv").match(/^\S+(?=\tFAIL\t)/gm) ?? [];
   expect(failing.length).toBeGreaterThan(0);
-  expect(failing.filter((name) => !read("../../docs/unsupported.md").includes(name))).toEqual([]);
+  expect(failing.filter((name) => !read("broker-suite/README.md").includes(name))).toEqual([]);
 });
