@@ -87,6 +87,16 @@ describe("an acknowledgement in a transaction", () => {
     expect(sent).toEqual(["1/7 in 1", "1/13 in 1", "0/8,1/10,2 in 0", "0/7,1/14,2 in 0"]);
   });
 
+  it("keeps entries with the same number in two ledgers apart", async () => {
+    const f = await coordinated({ type: "Shared" });
+    for (const ledgerId of [1, 2]) f.broker.deliver({ ledgerId, entryId: 0, texts: ["a", "b", "c"] });
+    const messages = await take(f.consumer, 6);
+    const transaction = await f.client.newTransaction();
+    await Promise.all([0, 4].map((i) => f.consumer.acknowledge(messages[i], { transaction })));
+    const ids = f.broker.of(CommandType.ACK).flatMap(({ messageId }) => messageId);
+    expect(ids.map(({ ledgerId, ackSet }) => `${ledgerId}: ${ackSet[0].low}`)).toEqual(["1: 6", "2: 5"]);
+  });
+
   it("has at most 1,000 entries in a request", async () => {
     const f = await coordinated({ type: "Shared", receiverQueueSize: 2000 });
     for (let entryId = 0; entryId < 1003; entryId++) f.broker.deliver({ entryId, texts: ["a"] });

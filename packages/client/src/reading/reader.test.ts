@@ -5,6 +5,7 @@ import type { FakeBroker } from "../testing/fake-broker.ts";
 import { type Fixture, outcome, startFixture } from "../testing/fixture.ts";
 import type { Reader } from "./reader.ts";
 import type { ReaderOptions, ReaderSettings } from "./reader-options.ts";
+import { parsePosition } from "./stored-position.ts";
 
 const startMessageId = MessageId.earliest;
 
@@ -358,4 +359,17 @@ describe("invalid arguments", () => {
     await expect(client.subscribe(wrong as never)).rejects.toThrow("needs options such as { topic");
     await expect(client.createProducer(wrong as never)).rejects.toThrow("needs options such as { topic");
   });
+});
+
+it("has a new position after each message, also within a batch", async () => {
+  const { broker, reader } = await start();
+  broker.deliver({ entryId: 0, texts: ["a", "b", "c"] });
+  broker.deliver({ entryId: 1, texts: ["d"] });
+  const places = [];
+  for (let i = 0; i < 4; i++) {
+    await reader.readNext();
+    const [{ id }] = parsePosition(reader.position, reader.topic).values();
+    places.push(`${id.entryId}:${id.batchIndex}`);
+  }
+  expect(places).toEqual(["0:0", "0:1", "0:2", "1:-1"]);
 });

@@ -65,17 +65,19 @@ describe("an HTTPS connection", () => {
     for (const request of [
       ["GET", "/cut"],
       ["GET", "/always-cut"],
-      ["POST", "/cut"],
+      ...["POST", "PUT", "DELETE"].map((method) => [method, "/cut"]),
     ]) {
       await ask(TRUSTED);
       seen.length = 0;
       results.push([await ask(TRUSTED, ...request), seen.length]);
     }
-    expect(results).toEqual([
-      ["1", 2],
-      ["ConnectFailed", 2],
-      ["ConnectFailed", 1],
-    ]);
+    expect(results).toEqual([["1", 2], ["ConnectFailed", 2], ...Array(3).fill(["ConnectFailed", 1])]);
+  });
+
+  it("is not shared by two addresses of the server, which the handshake does not name", () => {
+    const kept = new KeptConnections();
+    const agents = ["10.0.0.1", "10.0.0.2", "10.0.0.1"].map((serverName) => kept.agentFor({ serverName }, 0));
+    expect(agents.map((agent) => agents.indexOf(agent))).toEqual([0, 1, 0]);
   });
 
   it("is not reused after a pause of a second, even if no timer has run", () => {

@@ -29,7 +29,7 @@ const QUIET_SHARE = 0.25;
  * Returns the limit of that delay in a move of `ms`. A waiting time can start with a late tick: a topic is inactive from
  * the check that deletes its last subscription.
  */
-const quietLimitMs = (ms: number): number => Math.max(90_000, ms / 100);
+const quietLimitMs = (ms: number): number => Math.max(90_000, ms / 50);
 
 /** Real time that one move may spend on recurring timers, in ms. If clients react slowly, more ticks are skipped. */
 const RECURRING_MS = 2000;
