@@ -97,6 +97,18 @@ describe("an acknowledgement in a transaction", () => {
     expect(ids.map(({ ledgerId, ackSet }) => `${ledgerId}: ${ackSet[0].low}`)).toEqual(["1: 6", "2: 5"]);
   });
 
+  it("never shares a request with another transaction of the same moment", async () => {
+    const f = await coordinated({ type: "Shared" });
+    f.broker.deliver({ entryId: 0, texts: ["a", "b", "c", "d"] });
+    const messages = await take(f.consumer, 4);
+    const transactions = [await f.client.newTransaction(), await f.client.newTransaction()];
+    await Promise.all(messages.map((m, i) => f.consumer.acknowledge(m, { transaction: transactions[i % 2] })));
+    const sent = f.broker
+      .of(CommandType.ACK)
+      .map((ack) => `${ack.messageId[0].ackSet[0].low} in ${ack.txnidLeastBits}`);
+    expect(sent).toEqual(["10 in 0", "5 in 1"]);
+  });
+
   it("has at most 1,000 entries in a request", async () => {
     const f = await coordinated({ type: "Shared", receiverQueueSize: 2000 });
     for (let entryId = 0; entryId < 1003; entryId++) f.broker.deliver({ entryId, texts: ["a"] });
