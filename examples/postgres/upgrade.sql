@@ -1,4 +1,11 @@
--- Converts the tables of version 0.3.0. Stop the application, the relays and the projections first.
+-- Converts the tables of version 0.3.0. The waiting rows, the topic and the stored position stay.
+-- 1. Stop the application, the relays and the projections, and run this file.
+-- 2. If the database has failed over since the former relay last emptied the outbox, waiting rows can have numbers that
+--    were used before. Delete the rows that the relay has already sent, and run: UPDATE outbox SET sequence_id = NULL
+-- 3. Start the new programs. If two projections have ever run behind a pooler, rebuild the totals.
+-- Events that the former outbox has dropped are not in the topic, so add them again from your own tables.
+-- Under CREATE PUBLICATION … FOR ALL TABLES, older copies of relay_counter, totals_position and heartbeat also need
+-- ALTER TABLE … REPLICA IDENTITY FULL. Otherwise, PostgreSQL rejects their updates.
 BEGIN;
 ALTER TABLE outbox RENAME id TO position;
 ALTER TABLE outbox

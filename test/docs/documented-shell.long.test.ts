@@ -8,7 +8,6 @@ import { describe, expect, it } from "vitest";
 import { root } from "../support/bundle.ts";
 import { CLI_COMMAND } from "../support/cli-program.ts";
 import { outputOf } from "../support/process.ts";
-import { runsAll } from "../support/suite-options.ts";
 import { OTHER_HOST, SESSIONS, type Session } from "./shell-sessions.ts";
 
 /** When the first process of these namespaces ends, the system ends the servers that it has started. */
@@ -74,8 +73,6 @@ describe.runIf(hasNamespaces)("the shell blocks", { timeout: 300_000 }, () => {
     const { steps, prints = [], needsRealAdmin = false } = session;
     expect(new Set(steps.filter((step) => typeof step === "number"))).toEqual(new Set(blocks.keys()));
     skip(needsRealAdmin && realAdmin === undefined);
-    // labs.long.test.ts always runs every lab, and the overview shows the command.
-    skip(!runsAll && /^docs\/labs\/(?!overview)/.test(page));
 
     const folder = mkdtempSync(join(tmpdir(), "pulsewire-shell-"));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -14,7 +14,10 @@ export interface AccessSettings {
    * Default: none.
    */
   authenticationProviders: readonly string[];
-  /** The role of clients that send no credentials. Default: empty, which rejects these clients. */
+  /**
+   * The role of clients that send no credentials. Except over HTTP, a client whose method has no provider gets it too.
+   * Default: empty, which rejects these clients.
+   */
   anonymousUserRole: string;
   /**
    * The key that verifies tokens signed with HS256, HS384 or HS512: a file such as `file:///secret.key`, a `data:` URL,
