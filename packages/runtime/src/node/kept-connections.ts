@@ -6,7 +6,7 @@ import { loadHttps } from "./node-libraries.cjs";
 const IDLE_MS = 1000;
 
 /**
- * Keeps HTTPS connections for the next request, because a handshake takes longer than most requests. An unused connection
+ * Keeps HTTPS connections for the next read, because a handshake takes longer than most requests. An unused connection
  * does not keep the process alive.
  */
 export class KeptConnections {

@@ -93,8 +93,9 @@ function send(hop: Hop, options: FetchOptions, signal: AbortSignal, memory: Outg
       method: hop.method,
       headers,
       signal,
-      // Without an agent, the connection closes after the response.
-      agent: isSecure && kept.agentFor(options.tls ?? {}, system.now()),
+      // The server can close an unused connection while a request is on its way, and only a read is safe to repeat then.
+      // Without an agent, a request has a connection of its own.
+      agent: isSecure && hop.method === "GET" && kept.agentFor(options.tls ?? {}, system.now()),
       maxHeaderSize: HEADER_BYTES_MAX,
       ...order.optionsFor(portOf(hop.url), connectMs),
     };
@@ -103,8 +104,7 @@ function send(hop: Hop, options: FetchOptions, signal: AbortSignal, memory: Outg
     outgoing.once("socket", (socket) => outgoing.reusedSocket || order.watch(socket));
     let isAnswered = false;
     outgoing.on("error", (error) => {
-      // The server can close an unused connection while a request is on its way. Only a read is safe to repeat.
-      if (outgoing.reusedSocket && hop.method === "GET" && !isAnswered && !signal.aborted) {
+      if (outgoing.reusedSocket && !isAnswered && !signal.aborted) {
         return resolve(send(hop, options, signal, { ...memory, kept: new KeptConnections() }));
       }
       // The caller can send the next request before the socket has closed.
