@@ -14,6 +14,11 @@ export interface TimerOptions {
    */
   recurring?: boolean;
   /**
+   * Whether the periodic check can start a long waiting time, which a late check would distort. A manual clock then skips
+   * as few checks as it can. Default: false.
+   */
+  startsWaits?: boolean;
+  /**
    * Whether the callback should rather run early than late. A hidden browser tab runs timers only once a second, and runs
    * such a callback in its next task. Default: false.
    */

@@ -25,8 +25,8 @@ describe("a move of a month", () => {
   });
 
   it.each([
-    [29.25, []],
-    [30.75, [`persistent://${NAMESPACE}/t`]],
+    [29.875, []],
+    [30.125, [`persistent://${NAMESPACE}/t`]],
   ])("counts a topic's inactivity from the expiry of its subscription (%d days together)", async (days, left) => {
     await using t = await start();
     await t.admin.namespaces.setPolicy(NAMESPACE, "subscriptionExpirationTime", 14 * 24 * 60);

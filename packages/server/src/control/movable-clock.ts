@@ -25,10 +25,7 @@ const STOPS_MAX = 1000;
  */
 const QUIET_SHARE = 0.25;
 
-/**
- * Returns the limit of that delay in a move of `ms`. A waiting time can start with a late tick: a topic is inactive from
- * the check that deletes its last subscription.
- */
+/** Returns the limit of that delay in a move of `ms`. See also `TimerOptions.startsWaits`. */
 const quietLimitMs = (ms: number): number => Math.max(90_000, ms / 50);
 
 /** Real time that one move may spend on recurring timers, in ms. If clients react slowly, more ticks are skipped. */
@@ -196,7 +193,8 @@ export class MovableClock implements Clock {
       } else {
         const exactMs = this.#nextExactMs(targetMs);
         const distanceMs = Math.min(next.dueMs - seenMs, exactMs - next.dueMs);
-        const quietMs = Math.min(distanceMs * QUIET_SHARE, quietLimitMs(ms));
+        const startsWaits = [...this.#entries].some(({ options }) => options?.startsWaits);
+        const quietMs = startsWaits ? 0 : Math.min(distanceMs * QUIET_SHARE, quietLimitMs(ms));
         const lateMs = Math.max(quietMs, ms / this.stopsMax, (ms * stopMs) / RECURRING_MS);
         const startMs = this.#base.monotonicMs();
         await this.#recur(Math.min(next.dueMs + lateMs, exactMs), react);

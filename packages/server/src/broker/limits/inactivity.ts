@@ -34,6 +34,12 @@ export class Inactivity {
     if (inactivityLimitMs(this.#options) === undefined) this.#lastActiveMs = this.#options.clock.monotonicMs();
   }
 
+  /** Returns for how long the topic will be kept if its subscriptions or its backlog expire. 0 if they do not keep it. */
+  waitAfterExpiryMs(): number {
+    if (inactivityLimitMs(this.#options) !== undefined) return 0;
+    return inactivityLimitMs({ ...this.#options, hasSubscriptions: () => false, hasBacklog: () => false }) ?? 0;
+  }
+
   /** Returns whether the policies require that the topic is deleted now. Called regularly. */
   isOver(): boolean {
     this.look();

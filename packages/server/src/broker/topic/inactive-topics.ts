@@ -18,15 +18,21 @@ export interface InactiveTopicsOptions {
   onError(error: unknown): void;
 }
 
+/** A shorter wait that ends near the end of a long move of a test's clock also starts there, where checks are frequent. */
+const LONG_WAIT_MS = 90_000;
+
 type TopicOwner = Pick<InactiveTopicsOptions, "settings" | "resources" | "topics">;
 
 /** Deletes inactive topics regularly. Reads the interval each time, because the setting can change. */
 export function watchInactiveTopics(options: InactiveTopicsOptions): Disposable {
-  const { clock, settings, onError } = options;
+  const { clock, settings, topics, onError } = options;
   // Pulsar reads this setting when it starts, and then ignores the policies too.
   const isOn = settings.brokerDeleteInactiveTopicsEnabled || profileOf(settings).alwaysChecksInactivity;
   const next = (): Timer =>
-    clock.setTimer(settings.brokerDeleteInactiveTopicsFrequencySeconds * 1000, check, { recurring: true });
+    clock.setTimer(settings.brokerDeleteInactiveTopicsFrequencySeconds * 1000, check, {
+      recurring: true,
+      startsWaits: [...topics.loaded.values()].some(({ inactivity }) => inactivity.waitAfterExpiryMs() > LONG_WAIT_MS),
+    });
   const check = (): void => {
     timer = next();
     deleteInactiveTopics(options).catch(onError);
