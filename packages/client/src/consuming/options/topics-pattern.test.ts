@@ -150,6 +150,12 @@ describe("a pattern consumer", () => {
     expect(fixture.broker.of(CommandType.CLOSE_CONSUMER).length).toBe(1);
   });
 
+  it("follows all new and deleted topics of one notification", async () => {
+    const { consumer, update } = await start([`${BASE}a1`, `${BASE}a2`, `${BASE}a3`]);
+    await update([`${BASE}a4`, `${BASE}a5`], [`${BASE}a1`, `${BASE}a3`]);
+    expect(consumer.topics).toEqual([`${BASE}a2`, `${BASE}a4`, `${BASE}a5`]);
+  });
+
   it("rejects an acknowledgement for a deleted topic", async () => {
     const { broker, consumer, update } = await start([`${BASE}a1`, `${BASE}a2`]);
     const [first] = broker.of(CommandType.SUBSCRIBE);

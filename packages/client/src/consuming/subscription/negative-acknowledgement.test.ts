@@ -16,6 +16,20 @@ describe("negative acknowledgement", () => {
     expect(redelivered(fixture)).toEqual([[0]]);
   });
 
+  it("requests each entry from its own ledger if entries of several ledgers are due together", async () => {
+    const { broker, consumer, clock } = await start({ type: "Shared", negativeAckRedeliveryDelayMs: 10_000 });
+    const ids = [
+      { ledgerId: 1, entryId: 4 },
+      { ledgerId: 2, entryId: 0 },
+      { ledgerId: 2, entryId: 4 },
+    ];
+    for (const id of ids) broker.deliver({ ...id, texts: ["a"] });
+    for (const m of await take(consumer, 3)) consumer.negativeAcknowledge(m);
+    await clock.advance(10_000);
+    const requested = broker.of(CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES).flatMap((r) => r.messageIds ?? []);
+    expect(requested.map(({ ledgerId, entryId }) => `${ledgerId}:${entryId}`).sort()).toEqual(["1:4", "2:0", "2:4"]);
+  });
+
   it("requests a batch when its last message is due, because another consumer would retry both", async () => {
     const fixture = await start({ type: "Shared", negativeAckRedeliveryBackoff: () => delays.shift() ?? 0 });
     const delays = [10_000, 20_000];
