@@ -11,7 +11,7 @@ const POLICIES: Policies = {
   auth_policies: {
     namespace_auth: { reader: ["consume"], writer: ["produce"], "team-*": ["consume"] },
     destination_auth: { [TOPIC]: { clerk: ["produce"] } },
-    subscription_auth_roles: { audit: ["auditor"] },
+    subscription_auth_roles: { mail: ["reader"], audit: ["auditor"], news: [] },
   },
 };
 
@@ -46,7 +46,9 @@ describe("a role", () => {
     ["clerk", "PRODUCE", topic(), true],
     ["clerk", "PRODUCE", topic(`${TOPIC}-partition-3`), true],
     ["clerk", "PRODUCE", topic(`${TOPIC}er`), false],
+    ["reader", "CONSUME", topic(TOPIC, "mail"), true],
     ["reader", "CONSUME", topic(TOPIC, "audit"), false],
+    ["reader", "CONSUME", topic(TOPIC, "news"), true],
     ["team-1", "CONSUME", topic(), false],
     ["constructor", "CONSUME", topic(), false],
     ["reader", "CONSUME", topic("persistent://shop/missing/new"), false],

@@ -6,7 +6,8 @@ import { ScalableFixture } from "../scalable/scalable-topic-fixture.ts";
 import type { ProtocolClient } from "./protocol-client-fixture.ts";
 
 const namespace = "public/default";
-const revoked = new Set<Action>();
+/** Actions that are revoked on all resources, or on the one whose name follows. */
+const revoked = new Set<Action | `${Action} ${string}`>();
 
 let fixture: ScalableFixture;
 let broker: Broker;
@@ -15,7 +16,9 @@ beforeEach(async () => {
   revoked.clear();
   fixture = await ScalableFixture.start({ authorizationEnabled: true }, 1, {
     authenticator: { authenticate: async () => "guest" },
-    authorizer: { authorize: async (_role, action) => !revoked.has(action) },
+    authorizer: {
+      authorize: async (_role, action, { name }) => !revoked.has(action) && !revoked.has(`${action} ${name}`),
+    },
   });
   broker = fixture.cluster.brokers[0] as Broker;
   client = fixture.client;
@@ -23,8 +26,8 @@ beforeEach(async () => {
 });
 afterEach(() => fixture[Symbol.asyncDispose]());
 
-async function revoke(action: Action): Promise<void> {
-  revoked.add(action);
+async function revoke(action: Action, name?: string): Promise<void> {
+  revoked.add(name === undefined ? action : `${action} ${name}`);
   await broker.resources.namespaces.update(namespace, (policies) => ({ ...policies }));
   await fixture.runtime.clock.settle();
 }
@@ -51,6 +54,16 @@ it("a stream consumer that may no longer consume has to register again", async (
   expect(await fixture.join("a")).toMatchObject({ error: ServerError.AuthorizationError });
   revoked.clear();
   expect((await fixture.join("a")).assignment?.segments).toHaveLength(1);
+});
+
+it.each([
+  ["producer", "PRODUCE", CommandType.CLOSE_PRODUCER],
+  ["consumer", "CONSUME", CommandType.CLOSE_CONSUMER],
+] as const)("a connection loses only the %s of the topic that it may no longer use", async (kind, action, close) => {
+  for (const [id, topic] of ["kept", "lost"].entries()) await client[kind](topic, id);
+  await revoke(action, `persistent://${namespace}/lost`);
+  const closed = client.pending.map(({ command }) => command).filter(({ type }) => type === close);
+  expect(closed).toMatchObject([{ body: { [`${kind}Id`]: 1 } }]);
 });
 
 it("a client keeps what it may still use", async () => {
