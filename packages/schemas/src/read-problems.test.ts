@@ -17,6 +17,8 @@ test.each<[string, unknown, unknown]>([
   ["an enum with fewer symbols", choice("E", "A"), choice("E", "A", "B")],
   ["a renamed enum with an alias", { ...choice("F", "A"), aliases: ["E"] }, choice("E", "A")],
   ["a renamed field with an alias", record("R", field("b", "int", { aliases: ["a"] })), one("int")],
+  ["an enum that was renamed twice", { ...choice("G", "A"), aliases: ["F", "E"] }, choice("E", "A")],
+  ["a field that was renamed twice", record("R", field("c", "int", { aliases: ["b", "a"] })), one("int")],
   ["a recursive record", one(["null", "R", "long"]), one(["null", "R", "int"])],
   ["a branch with the same fields", ["null", record("Q", field("a", "long"))], one("int")],
 ])("reads %s", (_, reader, writer) => {
