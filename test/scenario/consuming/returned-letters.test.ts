@@ -89,6 +89,15 @@ describe("the retry topic of a consumer without retryEnable", () => {
     expect(done).toEqual(["a"]);
   });
 
+  it("is read if only the second of the consumer's partitions has a dead-letter topic", async () => {
+    await using s = await start("jobs:2 jobs-partition-1-s-DLQ");
+    const consumer = await s.subscribe({ topic: undefined, topics: ["jobs-partition-0", "jobs-partition-1"] });
+    await s.giveBack("a", { partition: 1 });
+    await s.t.settle();
+    expect(consumer.queuedMessages).toBe(1);
+    expect((await consumer.receive()).topic).toBe(full("jobs-partition-1"));
+  });
+
   it("is hidden from topics, seek, the last id, the active consumer and the end of the topic", async () => {
     const events = [];
     await using s = await start(undefined, {}, { onConnectionChange: ({ topic }) => events.push(topic) });

@@ -3,6 +3,7 @@ import { startTestCluster } from "@pulsewire/server/testing";
 import { sourceOf } from "@pulsewire/workbench/letters/letter";
 import { returnLetters } from "@pulsewire/workbench/letters/return-letters";
 import { stretchesOf } from "@pulsewire/workbench/letters/stretches";
+import { findWaitingCopies } from "@pulsewire/workbench/letters/waiting-copies";
 import { expect, it } from "vitest";
 
 const full = (name) => `persistent://public/default/${name}`;
@@ -16,6 +17,7 @@ async function start() {
   const open = () => stretchesOf(cluster, [full("letters")]);
   return {
     t,
+    cluster,
     open,
     addLetter(text, topic, subscription) {
       const properties = { REAL_TOPIC: full(topic), REAL_SUBSCRIPTION: subscription, ORIGIN_MESSAGE_ID: "1:2:-1" };
@@ -46,4 +48,18 @@ it("returns each letter of a shared dead-letter topic to its own topic and subsc
     expect(await s.texts(`${topic}-${subscription}-RETRY`)).toEqual(texts);
   }
   expect(await s.open()).toEqual([]);
+});
+
+it("counts the waiting copies of each subscription that shares a retry topic", async () => {
+  await using s = await start();
+  const also = ["billing", "audit"].map((subscription) => ({ topic: full("retries"), subscription }));
+  for (const { topic, subscription } of also) await s.t.admin.subscriptions.create(topic, subscription);
+  for (const subscription of ["billing", "audit", "billing"]) {
+    const origin = { REAL_TOPIC: full("orders"), REAL_SUBSCRIPTION: subscription, ORIGIN_MESSAGE_ID: "1:2:-1" };
+    await s.t.client.send("retries", "a", { properties: { ...origin, RETURNED_LETTER: "3:4" } });
+  }
+  expect(await findWaitingCopies(s.cluster, [], { also })).toMatchObject([
+    { subscription: "billing", groups: [{ letters: 2 }] },
+    { subscription: "audit", groups: [{ letters: 1 }] },
+  ]);
 });
