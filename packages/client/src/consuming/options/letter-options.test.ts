@@ -15,7 +15,7 @@ it.each([
   [{ topics: ["a", "b", "c"] }, { deadLetterTopic: "b" }, "b"],
   [{ topics: ["a", "b-partition-2"] }, { deadLetterTopic: "b" }, "b"],
   [{ topics: ["a", "b"] }, { deadLetterTopic: "b-partition-1" }, "b-partition-1"],
-  [{ topics: ["a", "b-partition-1", "b-s-DLQ"] }, {}, "b-s-DLQ"],
+  [{ topics: ["a", "b-partition-1", "b-partition-1-s-DLQ"] }, {}, "b-partition-1-s-DLQ"],
   [{ topic: "a", retryEnable: true }, { deadLetterTopic: "again", retryLetterTopic: "again" }, "again"],
 ])("rejects a consumer that would read its own dead letters: %j %j", (options, policy, topic) => {
   expect(() => resolve(options, policy)).toThrow(`its own dead letters from persistent://public/default/${topic};`);
@@ -24,6 +24,7 @@ it.each([
 it.each([
   [{ topics: ["a", "a-other-DLQ"] }, {}],
   [{ topic: "a-s-DLQ" }, {}],
+  [{ topics: ["b-partition-1", "b-s-DLQ"] }, {}],
   [{ topic: "b-partition-0" }, { deadLetterTopic: "b-partition-1" }],
   [{ topic: "t" }, { deadLetterTopic: "persistent://public/other/t" }],
   [{ topicsPattern: ".*" }, { deadLetterTopic: "failed" }],

@@ -103,7 +103,7 @@ function checkPolicy(policy: DeadLetterPolicy | undefined): DeadLetterPolicy | u
   return Object.keys(names).length === 0 ? policy : { ...policy, ...names };
 }
 
-/** Returns the dead-letter topic for the messages of a topic, which is given without the suffix of a partition. */
+/** Returns the dead-letter topic for the messages of a topic, as the consumer names it. A single partition has its own. */
 export function deadLetterTopicOf({ deadLetterPolicy, subscription }: ResolvedConsumerOptions, topic: string): string {
   return deadLetterPolicy?.deadLetterTopic ?? deadLetterTopic(topic, subscription);
 }
@@ -130,8 +130,8 @@ export function checkLetterTopics(given: GivenTopics | undefined, options: Resol
   if (options.deadLetterPolicy === undefined) return;
   checkSlash(given, options);
   const read = options.topics.map((topic) => parseTopic(topic));
-  for (const { partitionedTopicName } of read) {
-    const dead = parseTopic(deadLetterTopicOf(options, partitionedTopicName));
+  for (const source of options.topics) {
+    const dead = parseTopic(deadLetterTopicOf(options, source));
     if (!read.some((topic) => contains(topic, dead) || contains(dead, topic))) continue;
     throw new InvalidConfigurationError(
       `the consumer would read its own dead letters from ${dead}; remove that topic, or set another deadLetterPolicy.deadLetterTopic`,
