@@ -97,6 +97,7 @@ function healthyMs(history: ClientHistory, application: ApplicationRecord, call:
   return Math.max(longestMs, call.untilMs - sinceMs);
 }
 
+/** On a healthy cluster, no call waits for more than 3 seconds, and no connection after `client.reconnect()`. */
 export const callsAreQuick: Checker = function* (history, application, allows) {
   const entries = application.plan.role === "table" ? history.lives.flatMap(({ messages }) => messages).length : 0;
   for (const call of application.calls) {
@@ -109,6 +110,7 @@ export const callsAreQuick: Checker = function* (history, application, allows) {
   }
 };
 
+/** A call fails only within 3 seconds of an outage, or for a deleted topic or a rival. A freeze is no cause. */
 export const failuresHaveACause: Checker = function* (history, application, allows) {
   for (const call of application.calls) {
     if (["ok", "pending", "abandoned"].includes(call.outcome) || mayFail(history, application, call, allows)) continue;
@@ -167,6 +169,7 @@ function hasGrown({ lives }: ClientHistory, { what, detail, untilMs }: Call): bo
   );
 }
 
+/** A send ends within `sendTimeoutMs` and 250 ms, without the time in which its process was frozen. */
 export const limitsStartAtTheCall: Checker = function* (history, application, allows) {
   for (const call of application.calls) {
     const tookMs = runningMs(history, application, call);
@@ -180,17 +183,19 @@ export const limitsStartAtTheCall: Checker = function* (history, application, al
   }
 };
 
-/** Finds deadlocks too, because each leader releases its topic at the end. */
+/** Every call ends. This finds deadlocks too, because each leader releases its topic at the end. */
 export const everyCallEnds: Checker = (_history, { calls }) =>
   calls
     .filter(({ outcome }) => outcome === "pending")
     .map((call) => ({ text: `${textOf(call)}, which never ends`, atMs: NEVER }));
 
+/** A damaged position, one of another topic, and an id for several partitions are rejected. */
 export const wrongStartsAreRejected: Checker = (_history, { calls }) =>
   calls
     .filter(({ what, outcome }) => what === "misuse" && outcome === "ok")
     .map(({ detail, untilMs }) => ({ text: `opens a reader at ${detail}`, atMs: untilMs }));
 
+/** A confirmed message is stored at its id, in the order of its key. */
 export const receiptsAreTrue: Checker = function* (history, { receipts, calls }) {
   const orders = new Map(receipts.map((receipt) => [copiesOf(history, receipt)[0], receipt.order]));
   for (const receipt of receipts) {
@@ -210,6 +215,7 @@ export const receiptsAreTrue: Checker = function* (history, { receipts, calls })
   }
 };
 
+/** Timed-out messages do not fill the sockets beyond 1.5 times `memoryLimitBytes`. */
 export const socketsAreBounded: Checker = function* (_history, { plan, socketBytesMax }) {
   // The limit does not count commands and headers.
   if (plan.role !== "sender" || plan.way !== "flood" || socketBytesMax <= 1.5 * FLOOD_LIMIT_BYTES) return;
@@ -219,6 +225,7 @@ export const socketsAreBounded: Checker = function* (_history, { plan, socketByt
 /** The quick attempts with which a backoff starts. */
 const FIRST_ATTEMPTS = 8;
 
+/** After eight quick attempts, a client connects at most once a second to an address that is down. */
 export const outagesCauseNoStorm: Checker = function* (history, application, allows) {
   for (const outage of history.incidents.filter(
     ({ effect, cluster }) => effect === "outage" && cluster !== undefined,

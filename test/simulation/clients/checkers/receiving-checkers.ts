@@ -26,13 +26,20 @@ function ofReaders(breach: Breach): Checker {
   };
 }
 
+/** A reader gets every message after its position that still exists, also after a report. */
 export const nothingIsSkipped: Checker = ofReaders("skip");
+/** A report comes before the first message after trimmed ones, and before the first one of another life. */
 export const gapsAreReported: Checker = ofReaders("silent gap");
+/** A message comes again only after a report or a seek. A stored position continues exactly. */
 export const nothingIsRepeated: Checker = ofReaders("repeat");
+/** A report needs a switch of clusters, or the removal of the position's entry or an empty partition's ledger. */
 export const reportsHaveACause: Checker = ofReaders("false alarm");
+/** `hasMessageAvailable` returns false only at the end. */
 export const availableIsTrue: Checker = ofReaders("early end");
+/** A reader ends with all messages that still exist. It reads another life from its start. */
 export const readersCatchUp: Checker = ofReaders("unread");
 
+/** Each message is decoded with the schema that it was written with. */
 export const valuesAreIntact: Checker = function* (history, { observations }) {
   for (const seen of observations) {
     if (seen.kind !== "message") continue;
@@ -44,7 +51,10 @@ export const valuesAreIntact: Checker = function* (history, { observations }) {
   }
 };
 
-/** Finds acknowledgements that reached another life, and subscriptions that started at its end. */
+/**
+ * A durable subscription gets all messages of its last life. This finds acknowledgements that reached another life, and
+ * subscriptions that started at its end.
+ */
 export const subscriptionsMissNothing: Checker = function* (history, application, allows) {
   const { plan, observations, calls } = application;
   if (plan.role !== "consumer" || !plan.durable) return;
@@ -79,6 +89,7 @@ function looksTrimmed({ lives }: ClientHistory, { stays }: ApplicationRecord, li
   return stays.some((stay) => stay.cluster === cluster && stay.fromMs <= previous.untilMs && untilMs <= stay.untilMs);
 }
 
+/** A consumer ends only if all its topics were deleted, and a pattern never ends. */
 export const consumersSurvive: Checker = function* (history, application) {
   const { plan, observations } = application;
   for (const seen of observations) {
@@ -91,6 +102,7 @@ export const consumersSurvive: Checker = function* (history, application) {
   }
 };
 
+/** A table view equals its topic after `refresh`. */
 export const refreshIsComplete: Checker = function* (history, application, allows) {
   for (const seen of application.observations) {
     if (seen.kind === "table" && (isSteady(history, application, seen.call) || !allows("callMeetsTwoLives")))
@@ -98,6 +110,7 @@ export const refreshIsComplete: Checker = function* (history, application, allow
   }
 };
 
+/** A table view equals its topic at the end, without a `refresh`. */
 export const tablesEqualTheirTopic: Checker = (history, application, allows) =>
   application.table === undefined ? [] : wrongKeys(history, application, application.table, END, allows);
 

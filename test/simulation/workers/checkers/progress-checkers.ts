@@ -91,7 +91,11 @@ function waitsBehindDueRetries(history: WorkerHistory, { entry }: Job, atMs: num
   return busy.some((worker) => !hasHandler(worker.way) && (holder ?? worker) === worker);
 }
 
-/** A worker keeps no more payloads than its memory limit and the wire hold. */
+/**
+ * A worker keeps no more payloads than its memory limit and the wire hold. A message counts as kept while it is in the
+ * receiver queue, and from the arrival of a copy to the last attempt from that copy. The checker therefore misses a
+ * payload that the client keeps but never uses.
+ */
 export function* memoryIsBounded({ plan, workers, attempts }: WorkerHistory, allows: Allows): Iterable<Violation> {
   const { memoryLimitBytes, payloadBytes, packing, batchMessagesMax, retryEnable } = plan;
   if (memoryLimitBytes === undefined) return;
