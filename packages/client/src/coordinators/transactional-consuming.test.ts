@@ -100,13 +100,12 @@ describe("an acknowledgement in a transaction", () => {
   it("never shares a request with another transaction of the same moment", async () => {
     const f = await coordinated({ type: "Shared" });
     f.broker.deliver({ entryId: 0, texts: ["a", "b", "c", "d"] });
-    const messages = await take(f.consumer, 4);
+    for (const entryId of [1, 2]) f.broker.deliver({ entryId, texts: ["e"] });
+    const messages = await take(f.consumer, 6);
     const transactions = [await f.client.newTransaction(), await f.client.newTransaction()];
     await Promise.all(messages.map((m, i) => f.consumer.acknowledge(m, { transaction: transactions[i % 2] })));
-    const sent = f.broker
-      .of(CommandType.ACK)
-      .map((ack) => `${ack.messageId[0].ackSet[0].low} in ${ack.txnidLeastBits}`);
-    expect(sent).toEqual(["10 in 0", "5 in 1"]);
+    const sent = acks(f).map(([, ...ids], i) => `${ids} in ${f.broker.of(CommandType.ACK)[i].txnidLeastBits}`);
+    expect(sent).toEqual(["0/10,1 in 0", "0/5,2 in 1"]);
   });
 
   it("has at most 1,000 entries in a request", async () => {

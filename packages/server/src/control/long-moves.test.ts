@@ -36,6 +36,9 @@ describe("a move of a month", () => {
       maxInactiveDurationSeconds: (days - 14) * 86_400,
     });
     await t.admin.subscriptions.create("t", "s", "earliest");
+    // The broker also has a topic that waits for nothing.
+    await t.admin.namespaces.create("public/other");
+    await t.admin.subscriptions.create("public/other/kept", "s", "earliest");
     await t.time.advance(30 * DAY_MS);
     expect(await t.admin.topics.list(NAMESPACE)).toEqual(left);
   });
