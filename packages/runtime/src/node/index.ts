@@ -6,6 +6,7 @@ import { createMemoryMessenger } from "../memory/memory-messenger.ts";
 import { type Network, NetworkError } from "../network.ts";
 import type { ClientRuntime, ServerRuntime } from "../runtime.ts";
 import { AddressOrder } from "./address-order.ts";
+import { KeptConnections } from "./kept-connections.ts";
 import { nodeClock } from "./node-clock.ts";
 import { createNodeCodec } from "./node-codec.ts";
 import { connect, type Outgoing } from "./node-connect.ts";
@@ -39,9 +40,6 @@ export {
   removeAll,
   writePrivateFile,
 } from "./node-files.ts";
-
-import { KeptConnections } from "./kept-connections.ts";
-
 export { heapLeftBytes } from "./node-heap.ts";
 export { sha256 } from "./node-sha256.ts";
 export { observeTraffic } from "./node-traffic.ts";

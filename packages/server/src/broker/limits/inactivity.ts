@@ -34,10 +34,11 @@ export class Inactivity {
     if (inactivityLimitMs(this.#options) === undefined) this.#lastActiveMs = this.#options.clock.monotonicMs();
   }
 
-  /** Returns for how long the topic will be kept if its subscriptions or its backlog expire. 0 if they do not keep it. */
+  /** Returns the wait for the topic's deletion that an expiry of its subscriptions or backlog would start, or 0. */
   waitAfterExpiryMs(): number {
     if (inactivityLimitMs(this.#options) !== undefined) return 0;
-    return inactivityLimitMs({ ...this.#options, hasSubscriptions: () => false, hasBacklog: () => false }) ?? 0;
+    const limitMs = inactivityLimitMs({ ...this.#options, hasSubscriptions: () => false, hasBacklog: () => false });
+    return limitMs === undefined || limitMs === Number.POSITIVE_INFINITY ? 0 : limitMs;
   }
 
   /** Returns whether the policies require that the topic is deleted now. Called regularly. */
