@@ -112,7 +112,7 @@ export interface PulsarClientOptions {
   logger?: Logger;
   /**
    * Whether `[redacted]` replaces the values of payloads in logs, spans and stalls. Set it to false to read your errors
-   * as you have thrown them. Credentials are always hidden. Default true.
+   * as you have thrown them. The option does not affect credentials. Default true.
    */
   redactPayloads?: boolean;
   /**
