@@ -1,6 +1,6 @@
 // Makes each change that drops messages, and compares its preview with what consumers and readers have lost.
 import { pause } from "@pulsewire/runtime";
-import { clearBacklog, countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
+import { countBacklog, dropCounted } from "@pulsewire/workbench/subscriptions/backlog";
 import { seek, seekEffect } from "@pulsewire/workbench/subscriptions/seek";
 import { deletionLoss } from "@pulsewire/workbench/topics/loss";
 import { parseTopic } from "@pulsewire/workbench/topics/topic-name";
@@ -82,7 +82,7 @@ const CHANGES = {
     const producer = await world.client.createProducer({ topic: part });
     expect(deletionLoss(await partsOf(world.console, [ref])).hasClients).toBe(true);
     await producer.send('{"id":"late"}').finally(() => producer.close());
-    await clearBacklog(world.console, subscription, backlog);
+    await dropCounted(world.console, subscription, backlog.ends);
     const { lost, after } = await outcome(isOwn, ({ id }) => id === "late");
     expectBacklog(backlog, step, lost);
     const late = without(after.stored, step.before.stored);

@@ -1,5 +1,6 @@
 import { Outlet, useLocation } from "@tanstack/react-router";
 import { type ReactNode, Suspense, useEffect, useState } from "react";
+import { useConnected } from "../cluster/access/cluster-context.tsx";
 import { useControl } from "../cluster/access/control.ts";
 import { problemOf } from "../cluster/access/problem.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
@@ -23,6 +24,7 @@ export function Shell(): ReactNode {
   useEffect(() => setMenuOpen(false), [pathname, searchStr]);
   useLinkedNamespace();
   const { widgets } = useFeatures();
+  const { cluster, signIn } = useConnected();
   return (
     <div className="shell" data-menu={isMenuOpen ? "open" : "closed"}>
       <a className="skip" href="#main">
@@ -44,6 +46,11 @@ export function Shell(): ReactNode {
               <Content key={id} />
             ))}
           </Suspense>
+          {"authorization" in cluster.headers && (
+            <button type="button" onClick={() => signIn(undefined)}>
+              Use another token
+            </button>
+          )}
           <ThemeSwitch />
         </aside>
         <main id="main" tabIndex={-1}>

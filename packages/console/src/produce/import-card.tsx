@@ -15,12 +15,14 @@ function isBare({ line }: NumberedLine): boolean {
 export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredSchema | undefined }): ReactNode {
   const id = useId();
   const action = useAction();
-  const [file, setFile] = useState<{ readonly messages?: readonly NumberedLine[]; readonly mistake?: string }>({});
-  const { messages, mistake } = file;
+  const [file, setFile] = useState<{ messages?: NumberedLine[]; unknown?: Set<string>; mistake?: string }>({});
+  const { messages, unknown, mistake } = file;
   const read = async (chosen: File | undefined): Promise<void> => {
     setFile({});
+    if (chosen === undefined) return;
     try {
-      if (chosen) setFile({ messages: fromJsonLines(new Uint8Array(await chosen.arrayBuffer()), chosen.name) });
+      const [bytes, names] = [new Uint8Array(await chosen.arrayBuffer()), new Set<string>()];
+      setFile({ messages: fromJsonLines(bytes, chosen.name, (name) => names.add(name)), unknown: names });
     } catch (error) {
       setFile({ mistake: (error as Error).message });
     }
@@ -28,9 +30,10 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
   const total = counted(messages?.length ?? 0, "message");
   const run: Task["run"] = async (cluster, signal, report) => {
     const onProgress = (sent: number): void => report(`Sent ${formatCount(sent)} of ${total}.`);
-    const { sent, notices } = await importLines(cluster, topic, messages ?? [], { signal, onProgress });
+    const sending = importLines(cluster, topic, messages ?? [], { signal, onProgress });
+    // After a failure, a second click would send the first lines again.
+    const { sent, notices } = await sending.finally(() => setFile({}));
     report([`${counted(sent, "message")} sent.`, ...notices].join(" "));
-    setFile({});
   };
   return (
     <section className="card" aria-label="Import messages">
@@ -53,6 +56,9 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
           onChange={([chosen]) => void read(chosen)}
         />
         {mistake !== undefined && <p className="bad">{mistake}</p>}
+        {unknown?.size ? (
+          <p className="warn">These members are ignored: {[...unknown].slice(0, 20).join(", ")}</p>
+        ) : null}
         {schema !== undefined && schema.version > 0 && messages?.some(isBare) && (
           <p className="warn">
             Payloads without a schema are sent as version {schema.version}. Import only payloads of this version.

@@ -1,6 +1,6 @@
 import { counted } from "@pulsewire/runtime/units";
 import { ifAllowed } from "@pulsewire/workbench/admin/requests";
-import { type Backlog, clearBacklog, countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
+import { type Backlog, countBacklog, dropCounted } from "@pulsewire/workbench/subscriptions/backlog";
 import { type SeekEffect, type SeekTarget, seek, seekEffect } from "@pulsewire/workbench/subscriptions/seek";
 import { readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
 import { type ReactNode, useState } from "react";
@@ -118,7 +118,7 @@ function ClearDialog({ topic, partitions, subscription, onClose }: DialogProps):
     read: (cluster) => countBacklog(cluster, topic, partitions, subscription),
     describe: (backlog) => ({
       text: `Consumers never receive the ${sizeOf(backlog)} in the backlog. ${ENTRY_HELP} Messages that arrive from now on are kept.`,
-      change: { run: (cluster) => clearBacklog(cluster, subscription, backlog) },
+      change: { run: (cluster) => dropCounted(cluster, subscription, backlog.ends) },
       loss: "counted",
     }),
   });

@@ -5,7 +5,6 @@ import { useAnswer, useRefresh } from "../cluster/access/use-answer.ts";
 import { openByName, useTenants } from "../cluster/topics/use-tenants.ts";
 import { TextField, useField } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
-import { SignInAgain } from "../ui/loaded.tsx";
 import { useViewState } from "../views/view-state.tsx";
 
 /** Lets a role that may not list tenants name its own. Shows nothing to other roles. */
@@ -18,7 +17,7 @@ export function OwnTenants(): ReactNode {
   return (
     <details className="card" open={data.names.length === 0}>
       <summary>Your role may not list all tenants. Open yours by its name</summary>
-      <Form action={action} verb="Open" task={{ run }} buttons={<SignInAgain />}>
+      <Form action={action} verb="Open" task={{ run }}>
         <p className="soft">{data.refusal}</p>
         <TextField label="Tenant or namespace" placeholder="acme or acme/shop" {...name} />
       </Form>

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { useSignIn } from "../cluster/access/cluster-context.tsx";
+import { useConnected } from "../cluster/access/cluster-context.tsx";
 import { problemOf } from "../cluster/access/problem.ts";
 import { useAction } from "../cluster/access/use-action.ts";
 import type { Answer } from "../cluster/access/use-answer.ts";
@@ -32,7 +32,6 @@ export function Loaded<T>({ answer: { data, error }, what, remedy, children }: L
         <Notice title={`${what}: you do not have the permission to see this`} tone="warn">
           <p>{problem.message}</p>
           <p>The topics and namespaces that your role has rights for still work. Open them from the page Topics.</p>
-          <SignInAgain />
         </Notice>
       );
     case "not-found":
@@ -53,17 +52,8 @@ export function Loaded<T>({ answer: { data, error }, what, remedy, children }: L
   }
 }
 
-export function SignInAgain(): ReactNode {
-  const signIn = useSignIn();
-  return (
-    <button type="button" onClick={() => signIn(undefined)}>
-      Use another token
-    </button>
-  );
-}
-
 function SignIn({ reason }: { reason: string }): ReactNode {
-  const signIn = useSignIn();
+  const { signIn } = useConnected();
   const token = useField("", (text) => (/^[ -~]+$/.test(text) ? undefined : "Enter a token."));
   const action = useAction();
   return (

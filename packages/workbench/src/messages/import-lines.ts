@@ -11,12 +11,15 @@ export interface NumberedLine {
   readonly line: MessageLine;
 }
 
-/** Parses a file with JSON lines. Throws a `TypeError` that names the line if one is invalid. */
-export function fromJsonLines(file: Uint8Array, name: string): NumberedLine[] {
+/**
+ * Parses a file with JSON lines. Throws a `TypeError` that names the line if one is invalid.
+ * @param onUnknown Called with the name of each member that has no meaning.
+ */
+export function fromJsonLines(file: Uint8Array, name: string, onUnknown?: (name: string) => void): NumberedLine[] {
   const lines = new TextLines(name);
   return [...lines.push(file), ...lines.end()].flatMap((text, index) => {
     try {
-      return isBlank(text) ? [] : parseLine(text as string).map((line) => ({ number: index + 1, line }));
+      return isBlank(text) ? [] : parseLine(text as string, onUnknown).map((line) => ({ number: index + 1, line }));
     } catch (error) {
       throw new TypeError(`Line ${index + 1}: ${(error as Error).message}`);
     }
@@ -46,8 +49,12 @@ export async function importLines(
   const notices: string[] = [];
   await using sender = await TopicSender.open(cluster, topic.name);
   const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
-  const failed = (number: number, cause: unknown): Error =>
-    new Error(`Line ${number}: ${(cause as Error).message}. Sent messages: ${sender.confirmed}`, { cause });
+  const failed = (number: number, cause: unknown): Error => {
+    // Later messages are already on their way when one fails.
+    const later = sender.confirmed - lines.filter((line) => line.number < number).length;
+    const sent = `Sent messages: ${sender.confirmed}${later > 0 ? `, including ${later} after the failed one` : ""}`;
+    return new Error(`Line ${number}: ${(cause as Error).message}. ${sent}`, { cause });
+  };
   const messages = [];
   for (const { number, line } of lines) {
     try {
@@ -65,6 +72,7 @@ export async function importLines(
     await sender.send(message, number);
   }
   await sender.settled();
+  onProgress?.(sender.confirmed);
   if (sender.failure !== undefined) throw failed(sender.failure.number, sender.failure.error);
   return { sent: sender.confirmed, notices };
 }

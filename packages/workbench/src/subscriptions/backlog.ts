@@ -4,6 +4,7 @@ import type { Cluster } from "../cluster.ts";
 import {
   cursorOf,
   entriesIn,
+  entriesUpTo,
   type LedgerSize,
   ledgerSizes,
   openRuns,
@@ -13,6 +14,7 @@ import {
   type Run,
 } from "../topics/positions.ts";
 import { partitionIndex, partitionNames, type TopicRef } from "../topics/topic-name.ts";
+import { UsageError } from "../usage-error.ts";
 
 /** The entries of a topic or partition that a subscription has not acknowledged. */
 export interface OpenEntries {
@@ -32,6 +34,14 @@ export async function openEntries(
   return cursor && { sizes, runs: openRuns(sizes, cursor) };
 }
 
+/** The counted part of a backlog in one topic or partition. */
+export interface BacklogEnd {
+  readonly name: string;
+  readonly last: Position;
+  /** The number of unacknowledged entries up to and including `last`. */
+  readonly entries: number;
+}
+
 /** The backlog of a subscription at one moment. */
 export interface Backlog {
   readonly entries: number;
@@ -41,7 +51,7 @@ export interface Backlog {
    */
   readonly messagesMax: number | undefined;
   /** The last entry of each partition that has a backlog. */
-  readonly ends: readonly { readonly name: string; readonly last: Position }[];
+  readonly ends: readonly BacklogEnd[];
 }
 
 /** Resolves with the backlog of a subscription, summed up over all partitions. */
@@ -78,18 +88,26 @@ async function countOne(cluster: Cluster, name: string, subscription: string): P
     .catch(() => undefined);
   const analyzed = parsePosition(analysis?.lastMessageId ?? "");
   if (analysis === undefined || analysis.aborted || analyzed === undefined) {
-    return { entries, messagesMax: undefined, ends: [{ name, last }] };
+    return { entries, messagesMax: undefined, ends: [{ name, last, entries }] };
   }
-  return { entries: analysis.entries, messagesMax: analysis.messages, ends: [{ name, last: analyzed }] };
+  const end = { name, last: analyzed, entries: Math.max(entries, analysis.entries) };
+  return { entries: analysis.entries, messagesMax: analysis.messages, ends: [end] };
 }
 
-/** Acknowledges the entries of a backlog. Keeps those that have arrived since it was counted. */
-export async function clearBacklog(cluster: Cluster, subscription: string, { ends }: Backlog): Promise<void> {
-  await Promise.all(ends.map(({ name, last }) => dropUpTo(cluster, name, subscription, last)));
-}
-
-/** Acknowledges all entries of a topic or partition up to and including one. */
-export async function dropUpTo({ admin }: Cluster, name: string, subscription: string, last: Position): Promise<void> {
-  const body = { ...last, partitionIndex: partitionIndex(name) };
-  await admin.request("POST", `${subscriptionAdminPath(name, subscription)}/expireMessages`, { body });
+/**
+ * Acknowledges the counted entries of a backlog, and keeps those that have arrived since. Rejects with a `UsageError`, and
+ * drops nothing, if a seek has brought older entries back.
+ */
+export async function dropCounted(cluster: Cluster, subscription: string, ends: readonly BacklogEnd[]): Promise<void> {
+  const check = async ({ name, last, entries }: BacklogEnd): Promise<void> => {
+    const open = await openEntries(cluster, name, subscription);
+    if (open === undefined || entriesIn(open.runs, entriesUpTo(open.sizes, last)) <= entries) return;
+    throw new UsageError("Nothing was dropped, because the subscription has moved back since the count. Start again.");
+  };
+  const drop = async ({ name, last }: BacklogEnd): Promise<void> => {
+    const body = { ...last, partitionIndex: partitionIndex(name) };
+    await cluster.admin.request("POST", `${subscriptionAdminPath(name, subscription)}/expireMessages`, { body });
+  };
+  await Promise.all(ends.map(check));
+  await Promise.all(ends.map(drop));
 }

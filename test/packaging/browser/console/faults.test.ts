@@ -123,7 +123,7 @@ it("asks for a token, and says that a role may not see the faults", async () => 
   await view.shows("This cluster needs a token");
   await signIn(page, "guest");
   await view.shows("The list of faults: you do not have the permission");
-  await page.getByRole("main").getByRole("button", { name: "Use another token" }).click();
+  await page.getByRole("button", { name: "Use another token" }).click();
   await signIn(page, "admin");
   await button("Add bookie").waitFor();
 });

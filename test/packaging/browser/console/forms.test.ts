@@ -322,3 +322,35 @@ it("stops an import, and says how many messages it has sent", async () => {
   const { msgInCounter } = await admin.topics.stats("orders");
   await view.shows(`Stopped. ${msgInCounter.toLocaleString("en")} messages sent.`);
 });
+
+it("names the ignored members of an import, and reports what it has sent before a failure", async () => {
+  const { admin, view, page, button } = await start();
+  await view.open("topic/produce?topic=orders");
+  const lines = [{ Key: "k" }, {}, { properties: { large: "x".repeat(6_000_000) } }, {}];
+  const buffer = Buffer.from(lines.map((line) => JSON.stringify({ value: "a", ...line })).join("\n"));
+  await page.getByLabel(/^A file with/).setInputFiles({ name: "orders.jsonl", mimeType: "text/plain", buffer });
+  await view.shows("These members are ignored: Key");
+  await button("Send 4 messages").click();
+  await view.shows(/Line 3: .*Sent messages: 3, including 1 after the failed one/);
+  await view.shows("Sent 3 of 4 messages.");
+  expect([(await admin.topics.stats("orders")).msgInCounter, await button("Import").isDisabled()]).toEqual([3, true]);
+});
+
+it("says that a change without an answer can still take effect", async () => {
+  const { view, page, button } = await start();
+  await view.open("topic/settings?topic=orders");
+  await page.route(/default\/orders(\?.*)?$/, (route) => route.fulfill({ status: 504, json: { reason: "No answer" } }));
+  await button("Delete topic…").click();
+  await button("Delete the topic").click();
+  await view.shows("No answer. It can still take effect.");
+});
+
+it("lets a super user give up the token", async () => {
+  await using cluster = await startCluster(GUARDED);
+  const view = new ConsolePage(await openPage(browser()), cluster);
+  await view.open("tenants");
+  await signIn(view.page, "admin");
+  await view.page.getByLabel("Tenant public").waitFor();
+  await view.page.getByRole("button", { name: "Use another token" }).click();
+  await view.shows("This cluster needs a token");
+});

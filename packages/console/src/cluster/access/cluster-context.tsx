@@ -35,7 +35,7 @@ export function ClusterProvider({ children }: { children: ReactNode }): ReactNod
   );
 }
 
-function useConnected(): Connected {
+export function useConnected(): Connected {
   const connected = useContext(ClusterContext);
   if (connected === undefined) throw new TypeError("This component must be inside a ClusterProvider");
   return connected;
@@ -43,9 +43,4 @@ function useConnected(): Connected {
 
 export function useCluster(): Cluster {
   return useConnected().cluster;
-}
-
-/** Returns the function that connects again with another token. */
-export function useSignIn(): Connected["signIn"] {
-  return useConnected().signIn;
 }

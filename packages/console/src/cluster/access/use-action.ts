@@ -65,7 +65,8 @@ export function useAction(onDone?: () => void): Action {
       await task.run(cluster, controller.signal, (note) => change({ note }));
       change({ state: controller.signal.aborted ? "stopped" : "done" });
     } catch (error) {
-      change({ state: "failed", failure: problemOf(error).message });
+      const { kind, message } = problemOf(error);
+      change({ state: "failed", failure: kind === "gone" ? `${message}. It can still take effect.` : message });
     }
     // A failed task can have changed the cluster too.
     refresh();

@@ -1,5 +1,5 @@
 import { adminPath } from "@pulsewire/protocol/rest-paths";
-import { dropUpTo, type OpenEntries, openEntries } from "@pulsewire/workbench/subscriptions/backlog";
+import { dropCounted, type OpenEntries, openEntries } from "@pulsewire/workbench/subscriptions/backlog";
 import { type Joining, joiningOf } from "@pulsewire/workbench/subscriptions/joining";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
 import {
@@ -151,8 +151,9 @@ export async function describeEntry(cluster: Cluster, name: string, position: Po
  * Drops the entries of a plan by their ids, so that it drops no others if the subscription has moved since.
  * Only a consumer can acknowledge entries behind older ones, so the console joins for a moment, without receiving any.
  */
-export async function skip(cluster: Cluster, { name, subscription, listed, last, joining }: SkipPlan): Promise<void> {
-  if (joining === undefined) return dropUpTo(cluster, name, subscription, last);
+export async function skip(cluster: Cluster, plan: SkipPlan): Promise<void> {
+  const { name, subscription, listed, joining } = plan;
+  if (joining === undefined) return dropCounted(cluster, subscription, [plan]);
   const { MessageId } = await import("@pulsewire/client");
   const client = await cluster.client();
   await using consumer = await client.subscribe({
