@@ -35,6 +35,15 @@ describe("acknowledgements in incomplete batches", () => {
     ]);
   });
 
+  it.each([
+    ["survive an orderly unload once their batch is complete", [0, 1], false],
+    ["are dropped in an orderly unload while their batch is incomplete", [0], true],
+  ])("%s", (_, indexes, isDropped) => {
+    const tracker = trackerOn(undefined);
+    for (const index of indexes) void tracker.acknowledge(place(0, index));
+    expect([tracker.dropAfterLoss(true), tracker.pending]).toEqual([isDropped, !isDropped]);
+  });
+
   it("are not delivered again by a broker that ignores them", async () => {
     const fixture = await start({ type: "Shared", negativeAckRedeliveryDelayMs: 10 });
     const { broker, consumer, clock, drain } = fixture;
@@ -96,7 +105,14 @@ const place = (entryId: number, batchIndex: number) => ({ ledgerId: 1, entryId, 
 function withOpenBatches() {
   const sent: unknown[] = [];
   const send = ({ body }: Command) => void sent.push((body as CommandAck).messageId);
-  const tracker = new AckTracker({
+  const tracker = trackerOn({ send } as unknown as Connection);
+  for (let entryId = 0; entryId < 10_100; entryId++) void tracker.acknowledge(place(entryId, 0));
+  sent.length = 0;
+  return { tracker, sent };
+}
+
+function trackerOn(connection: Connection | undefined): AckTracker {
+  return new AckTracker({
     clock: new ManualClock(),
     consumerId: 1,
     topic: "t",
@@ -104,9 +120,6 @@ function withOpenBatches() {
     groupSize: 1000,
     batchIndexAckEnabled: true,
     receiptEnabled: false,
-    connection: () => ({ send }) as unknown as Connection,
+    connection: () => connection,
   });
-  for (let entryId = 0; entryId < 10_100; entryId++) void tracker.acknowledge(place(entryId, 0));
-  sent.length = 0;
-  return { tracker, sent };
 }

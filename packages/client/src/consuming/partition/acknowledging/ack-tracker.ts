@@ -240,7 +240,7 @@ export class AckTracker {
   dropAfterLoss(isOrderly: boolean): boolean {
     // A broker that has crashed can also have lost those of a key's previous owner.
     // Even in an orderly unload, Pulsar forgets the acknowledged part of a batch.
-    const hasParts = this.#batches.size > this.#returned.size || this.#partial.length > 0;
+    const hasParts = this.#batches.size > this.#returned.size || this.#partial.some((set) => !set.complete);
     if (!hasParts && !this.#isInDoubt(isOrderly)) return false;
     const dropped = this.pending ? this.drop() : undefined;
     this.#group?.resolve(dropped);
