@@ -148,6 +148,18 @@ describe("the retry topic of a consumer without retryEnable", () => {
     expect((await consumer.receive()).text()).toBe("c");
   });
 
+  it("is read again without a warning after a subscribe rate has refused it once", async () => {
+    await using s = await start();
+    const rate = { subscribeThrottlingRatePerConsumer: 1, ratePeriodInSecond: 30 };
+    await s.t.admin.namespaces.setPolicy("public/default", "subscribeRate", rate);
+    const consumer = await s.subscribe();
+    s.t.cluster.faults.broker(0).disconnectClients();
+    await s.t.time.advance(60_000);
+    await s.giveBack("a");
+    expect((await consumer.receive()).text()).toBe("a");
+    expect(s.lines().filter((line) => line.includes("cannot return"))).toEqual([]);
+  });
+
   it("gains partitions", async () => {
     await using s = await start(`jobs jobs-s-DLQ ${RETRY}:1`);
     const consumer = await s.subscribe();

@@ -74,7 +74,10 @@ export class ReturnTopic {
 
   /** Called when the broker has ended the consumer of a partition, which can belong to another retry topic. */
   onFailed({ topic }: ConsumedPartition, error: PulsarError): void {
-    if (withoutPartition(topic) === this.#topic) this.#onFailure(error);
+    if (withoutPartition(topic) !== this.#topic) return;
+    // A subscribe rate can refuse a reconnection with this code. The next attempt warns if the refusal lasts.
+    if (error.code === "NotAllowedError") this.#startIn(this.#backoff.nextMs());
+    else this.#onFailure(error);
   }
 
   /** Deletes the subscription on the retry topic, also if only other consumers have read it. Never rejects. */
