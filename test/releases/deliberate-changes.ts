@@ -1,7 +1,8 @@
-import type { Measures } from "./ordinary/measures.ts";
-import type { Runs } from "./ordinary/observations.ts";
-import { isPoison } from "./ordinary/orders.ts";
-import type { Plan, WorkerPlan } from "./ordinary/plan.ts";
+import { EVENTS } from "./ordinary/days.ts";
+import { bytesOf, count, type Measures } from "./ordinary/measures.ts";
+import type { Observations, Runs, Stored } from "./ordinary/observations.ts";
+import { isPoison, SUBSCRIPTION } from "./ordinary/orders.ts";
+import type { EventName, Plan, WorkerPlan } from "./ordinary/plan.ts";
 
 /** A change from which users gain, although a program of the last release can notice it. */
 interface DeliberateChange {
@@ -35,14 +36,45 @@ export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
     },
   },
   {
+    upgradeStep:
+      "Run `pulsewire apply` again, and grant `consume` on the retry topic to workers with a `deadLetterPolicy`.",
+    allows: ({ plan }) => {
+      const worker = workerOf(plan);
+      if (!worker?.hasDeadLetters || worker.way === "compat") return {};
+      const { events, brokers, partitions } = plan.day;
+      const times = (name: EventName): number => count(events, (event) => event === name);
+      // Each consumer looks for the dead-letter and the retry topic at its start, and after a subscribe rate has refused it.
+      const starts = 1 + times("subscribeRate");
+      // It also subscribes to the retry topic after each cut, and after an unload of the whole namespace.
+      const subscribes =
+        starts + times("rebalance") + events.reduce((sum, event) => sum + (EVENTS[event].cuts ?? 0), 0);
+      // A second broker can redirect each lookup. The backoff fits 8 attempts into the 20 s of refused lookups.
+      const lookups = brokers * subscribes + 8 * times("lookupsRefused");
+      // That subscription takes a share of the memory, so a reader's first permits are fewer. If they run out at the end of
+      // a ledger, the reader checks its position once.
+      const hasSmallLedgers = events.some((event) => EVENTS[event].settings?.managedLedgerMaxEntriesPerLedger);
+      const readers = count(plan.program.parts, ({ role }) => role === "reader" || role === "table");
+      return {
+        "PARTITIONED_METADATA requests": 2 * starts * worker.consumers,
+        "LOOKUP requests": lookups * worker.consumers,
+        "SUBSCRIBE requests": subscribes * worker.consumers,
+        "GET_LAST_MESSAGE_ID requests": hasSmallLedgers ? readers * Math.max(1, partitions) : 0,
+      };
+    },
+  },
+  {
     upgradeStep: 'Set `batchingType: "Default"` or `"KeyBased"` if you send interleaved keys to one partition.',
     allows: ({ plan: { day, program }, baseline }) => {
-      const hasProducer = program.parts.some(
-        ({ role, way }) => role === "sender" && (way === "producer" || way === "rxjs"),
-      );
-      if (program.topicsAs !== "names" || !hasProducer || !day.events.includes("publishRate")) return {};
+      const sender = program.parts.find(({ role }) => role === "sender");
+      if (sender === undefined || sender.way === "compat" || !day.events.includes("publishRate")) return {};
       // A broker lets a whole batch exceed its rate, but throttles the connection between the entries of single keys.
-      return { "longest delay ms": 1000 * baseline.sends.length, connections: day.brokers };
+      const timedOut = day.partitions === 0 ? confirmedBeyondRate(baseline) : 0;
+      const hasMixedKeys = program.topicsAs === "names" && sender.way !== "client.send";
+      return {
+        "sender: unconfirmed sends": timedOut,
+        errors: timedOut,
+        ...(hasMixedKeys && { "longest delay ms": 1000 * baseline.sends.length, connections: day.brokers }),
+      };
     },
   },
   {
@@ -54,9 +86,18 @@ export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
         worker.type !== "Shared" &&
         (["rxjs", "switched"].includes(worker.way) || (worker.way.startsWith("run") && worker.type !== "Key_Shared"));
       const losses = plan.day.events.filter((event) => ["unload", "rebalance", "brokerRestart", "cut"].includes(event));
-      if (!isNewlyOrdered || losses.length === 0) return {};
+      if (!isNewlyOrdered) return {};
       // After a lost connection, the messages behind an acknowledgement in doubt come again.
-      return { "worker: repeated messages": baseline.stored.filter(({ event }) => losses.includes(event)).length };
+      const early = storedBeforeLookupsCut(baseline);
+      const earlyEntries = baseline.traffic.entries.filter(
+        ({ subscription, ledgerId, entryId }) =>
+          subscription === SUBSCRIPTION &&
+          early.some((order) => order.ledgerId === ledgerId && order.entryId === entryId),
+      );
+      return {
+        "worker: repeated messages": count(baseline.stored, ({ event }) => losses.includes(event)) + early.length,
+        "needless dispatched bytes": bytesOf(earlyEntries),
+      };
     },
   },
   {
@@ -70,6 +111,19 @@ export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
     },
   },
 ];
+
+/** Returns how many sends of the bursts were confirmed beyond the 2 a second that `publishRate` admits in a timeout of 30 s. */
+function confirmedBeyondRate({ sends }: Observations): number {
+  const confirmed = sends.filter(({ untilMs }) => untilMs !== undefined);
+  const bursts = [...new Set(confirmed.map(({ fromMs }) => fromMs))];
+  return bursts.reduce((sum, atMs) => sum + Math.max(0, count(confirmed, ({ fromMs }) => fromMs === atMs) - 2 * 30), 0);
+}
+
+/** Returns the orders of the 100 ms between the start of `lookupsRefused` and its cut. */
+function storedBeforeLookupsCut({ stored }: Observations): Stored[] {
+  const firsts = stored.filter(({ event }, i) => event === "lookupsRefused" && stored[i - 1]?.event !== event);
+  return stored.filter(({ atMs }) => firsts.some((first) => atMs >= first.atMs && atMs < first.atMs + 100));
+}
 
 function workerOf({ program }: Plan): WorkerPlan | undefined {
   return program.parts.find((part) => part.role === "worker");
