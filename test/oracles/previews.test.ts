@@ -229,6 +229,8 @@ property(
           truth = await observe(world, before, within(topic.name, subscription));
           const others = ({ waiting }) => labels(waiting.filter(not(mayChange)).filter(not(isNew)));
           expect(others(truth), `the other backlogs after ${own.kind}`).toEqual(others(before));
+          const kept = ({ subscriptions }) => labels(subscriptions.filter(not(mayChange)));
+          expect(kept(truth), `the other subscriptions after ${own.kind}`).toEqual(kept(before));
           return { after: truth, lost: without(before.waiting, truth.waiting) };
         };
         const subject = {

@@ -104,7 +104,7 @@ const REPAIRS = {
     const listed = linesOf(await letters.command(["--json"]));
     const own = listed.map((line) => ({ ...letters.open.find(({ id }) => id === orderOf(line).id), shown: line.id }));
     expect(ids(own)).toEqual(ids(letters.open.filter(isOwnLetter)));
-    expect(own.map(({ timeMs }) => timeMs)).toEqual(own.map(({ timeMs }) => timeMs).sort());
+    expect(own.map(({ timeMs }) => timeMs)).toEqual(own.map(({ timeMs }) => timeMs).sort((a, b) => a - b));
     const chosen = named !== undefined && own.length > 0 ? [pick(own, named)] : undefined;
     const selected = (chosen ?? own).filter(({ amount }) => amount >= (least ?? 0)).slice(0, count);
     const flags = [

@@ -10,6 +10,7 @@ import {
   openRuns,
   type Position,
   parsePosition,
+  positionAt,
   positionIn,
   type Run,
 } from "../topics/positions.ts";
@@ -38,8 +39,8 @@ export async function openEntries(
 export interface BacklogEnd {
   readonly name: string;
   readonly last: Position;
-  /** The number of unacknowledged entries up to and including `last`. */
-  readonly entries: number;
+  /** The entries that were unacknowledged at the count. */
+  readonly open: OpenEntries;
 }
 
 /** The backlog of a subscription at one moment. */
@@ -78,7 +79,8 @@ interface Analysis {
 }
 
 async function countOne(cluster: Cluster, name: string, subscription: string): Promise<Backlog> {
-  const { sizes, runs } = (await openEntries(cluster, name, subscription)) ?? { sizes: [], runs: [] };
+  const open = (await openEntries(cluster, name, subscription)) ?? { sizes: [], runs: [] };
+  const { sizes, runs } = open;
   const entries = entriesIn(runs);
   const last = positionIn(sizes, runs, entries - 1);
   if (last === undefined) return { entries: 0, messagesMax: 0, ends: [] };
@@ -88,10 +90,9 @@ async function countOne(cluster: Cluster, name: string, subscription: string): P
     .catch(() => undefined);
   const analyzed = parsePosition(analysis?.lastMessageId ?? "");
   if (analysis === undefined || analysis.aborted || analyzed === undefined) {
-    return { entries, messagesMax: undefined, ends: [{ name, last, entries }] };
+    return { entries, messagesMax: undefined, ends: [{ name, last, open }] };
   }
-  const end = { name, last: analyzed, entries: Math.max(entries, analysis.entries) };
-  return { entries: analysis.entries, messagesMax: analysis.messages, ends: [end] };
+  return { entries: analysis.entries, messagesMax: analysis.messages, ends: [{ name, last: analyzed, open }] };
 }
 
 /**
@@ -99,9 +100,9 @@ async function countOne(cluster: Cluster, name: string, subscription: string): P
  * drops nothing, if a seek has brought older entries back.
  */
 export async function dropCounted(cluster: Cluster, subscription: string, ends: readonly BacklogEnd[]): Promise<void> {
-  const check = async ({ name, last, entries }: BacklogEnd): Promise<void> => {
-    const open = await openEntries(cluster, name, subscription);
-    if (open === undefined || entriesIn(open.runs, entriesUpTo(open.sizes, last)) <= entries) return;
+  const check = async (end: BacklogEnd): Promise<void> => {
+    const now = await openEntries(cluster, end.name, subscription);
+    if (now === undefined || now.runs.every((run) => wasOpen(end, now.sizes, run))) return;
     throw new UsageError("Nothing was dropped, because the subscription has moved back since the count. Start again.");
   };
   const drop = async ({ name, last }: BacklogEnd): Promise<void> => {
@@ -110,4 +111,12 @@ export async function dropCounted(cluster: Cluster, subscription: string, ends: 
   };
   await Promise.all(ends.map(check));
   await Promise.all(ends.map(drop));
+}
+
+/** Returns whether the part of a run that would be dropped was open at the count. Trimming changes the numbers of entries. */
+function wasOpen({ last, open }: BacklogEnd, sizes: readonly LedgerSize[], run: Run): boolean {
+  const first = positionAt(sizes, run.start) as Position;
+  const start = entriesUpTo(open.sizes, { ...first, entryId: first.entryId - 1 });
+  const end = Math.min(start + run.end - run.start, entriesUpTo(open.sizes, last));
+  return end <= start || entriesIn(open.runs, end) - entriesIn(open.runs, start) === end - start;
 }

@@ -39,6 +39,7 @@ export interface SkipPlan {
   /** The first of the entries, or all of them. */
   readonly listed: readonly SkippedEntry[];
   readonly last: Position;
+  readonly open: OpenEntries;
   /** How the console joins the subscription, because older entries stay. Undefined if none do. */
   readonly joining: Joining | undefined;
 }
@@ -81,7 +82,7 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
   const more = await restOfMessages(known, entriesIn(runs) - older - entries, (nth) => describe(entries + nth));
   if (isListed) listed.push(...more);
   const total = entries + more.length;
-  return { name, subscription, entries: total, listed, last: at(total - 1) as Position, joining };
+  return { name, subscription, entries: total, listed, last: at(total - 1) as Position, open, joining };
 }
 
 /** Resolves with the oldest entry that a consumer holds. If the cluster names none, with the oldest that is due. */
