@@ -71,12 +71,12 @@ function batchWorker({ client }: Scene, count: number, maxMessages: number, tran
       type: "Shared",
     });
     const stop = new AbortController();
-    let left = count;
+    const handled = new Set<string>();
     await consumer.runBatches(
       async (messages, { transaction }) => {
         await Promise.all(messages.map(() => client.send(RESULTS, "done", { transaction })));
-        left -= messages.length;
-        if (left === 0) stop.abort();
+        for (const { messageId } of messages) handled.add(String(messageId));
+        if (handled.size === count) stop.abort();
       },
       { maxMessages, signal: stop.signal, ...(transaction && { transaction }) },
     );

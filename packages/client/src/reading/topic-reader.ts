@@ -43,7 +43,7 @@ export class TopicReader implements Reader<unknown> {
   /** Returns the current `position` as a function, because its text takes time. */
   capturePosition(): () => string {
     const { positions } = this.#consumer;
-    return () => formatPosition(this.topic, positions);
+    return () => formatPosition(this.topic, positions, this.#knownStarts);
   }
 
   get isConnected(): boolean {

@@ -38,7 +38,7 @@ export class AddressOrder {
     socket.once("close", () => this.learnFrom(socket));
   }
 
-  /** Notes which addresses have answered a connection that is over. */
+  /** Notes which addresses have answered a connection that is over, or that has got its response. */
   learnFrom(socket: Socket): void {
     // Node.js has this list only for a name with several addresses.
     const attempted = (socket.autoSelectFamilyAttemptedAddresses as string[] | undefined) ?? [];

@@ -113,6 +113,7 @@ function send(hop: Hop, options: FetchOptions, signal: AbortSignal, memory: Outg
     });
     outgoing.on("response", (incoming) => {
       isAnswered = true;
+      if (!outgoing.reusedSocket) order.learnFrom(incoming.socket);
       read(incoming, options.answerBytesMax ?? ANSWER_BYTES_MAX, hop.url.href).then(resolve, reject);
     });
     outgoing.end(hop.body);

@@ -68,7 +68,7 @@ it("skips most ticks of a long move, but not those around a timer and before the
   expect(overdueMs).toBeLessThan(10_000);
   expect(ticks.length).toBeLessThan(150);
   const days = ticks.map((ms) => Math.floor(ms / dayMs));
-  expect(Math.max(...days.map((day, index) => day - (days[index - 1] ?? 0)))).toBe(20);
+  expect(Math.max(...days.map((day, index) => day - (days[index - 1] ?? 0)))).toBe(25);
   const around = [1, 2, 3, 37, 38, 39, 40, 41, 42, 330, 331, 332, 333, 334, 335, 997, 998, 999, 1000];
   expect(days).toEqual(expect.arrayContaining(around));
 });

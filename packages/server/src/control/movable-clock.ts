@@ -26,7 +26,7 @@ const STOPS_MAX = 1000;
 const QUIET_SHARE = 0.25;
 
 /** Returns the limit of that delay in a move of `ms`. See also `TimerOptions.startsWaits`. */
-const quietLimitMs = (ms: number): number => Math.max(90_000, ms / 50);
+const quietLimitMs = (ms: number): number => Math.max(90_000, ms / 40);
 
 /** Real time that one move may spend on recurring timers, in ms. If clients react slowly, more ticks are skipped. */
 const RECURRING_MS = 2000;

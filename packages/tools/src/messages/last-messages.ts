@@ -92,8 +92,8 @@ function* startsBefore(end: MessageId, first: MessageId, count: number): Generat
     isIncluded: true,
   });
   const entries = Math.ceil(count / Math.max(1, end.batchIndex + 1));
-  // A longer part of the last ledger would cost nearly as much as the whole, which may have to be read next.
-  for (let back = entries; back * WIDENING <= end.entryId; back *= WIDENING)
+  // The first part suffices without a filter. A much longer one would cost nearly as much as the whole ledger.
+  for (let back = entries; back * (back === entries ? 1 : WIDENING) <= end.entryId; back *= WIDENING)
     yield at(end.ledgerId, end.entryId - back + 1);
   for (let back = 0; end.ledgerId - back > first.ledgerId; back = Math.max(1, back * WIDENING))
     yield at(end.ledgerId - back, 0);

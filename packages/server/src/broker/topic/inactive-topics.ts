@@ -18,7 +18,7 @@ export interface InactiveTopicsOptions {
   onError(error: unknown): void;
 }
 
-/** A shorter wait that ends near the end of a long move of a test's clock also starts there, where checks are frequent. */
+/** Shorter waits need no extra stops of a test's clock. If one ends near the end of a move, it also starts there. */
 const LONG_WAIT_MS = 90_000;
 
 type TopicOwner = Pick<InactiveTopicsOptions, "settings" | "resources" | "topics">;

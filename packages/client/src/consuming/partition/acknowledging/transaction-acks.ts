@@ -37,7 +37,7 @@ export class TransactionAcks {
   /** Rejects with the broker's error. A `TransactionConflict` always concerns this very message. */
   send(id: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
     const { batchIndex, chunks } = place;
-    // A cumulative acknowledgement also includes the earlier chunks of a message.
+    // A cumulative acknowledgement covers the earlier chunks of a message, so it needs only one id.
     if (cumulative) return this.#wire.acknowledgeIn(id, [idOf(place, Array(batchIndex + 1).keys())], true);
     if (chunks !== undefined) {
       const entries = chunks.map(({ ledgerId, entryId }) => ({ ledgerId, entryId }));
@@ -73,8 +73,8 @@ export class TransactionAcks {
 }
 
 /**
- * A request never has all messages of a batch. For a whole entry, the broker does not check whether a part was acknowledged
- * before, so two transactions could both commit that part.
+ * Returns whether a message can join a part. A part never grows into a whole batch, because the broker then skips its check
+ * for earlier acknowledgements, and two transactions could commit the same message.
  */
 function canJoin({ place: first, indexes }: Part, place: AckPlace): boolean {
   return isInBatch(first) && isInBatch(place) && !indexes.has(place.batchIndex) && indexes.size + 1 < place.batchSize;
