@@ -43,6 +43,24 @@ describe("sendTo", () => {
     },
   );
 
+  it("sends the waiting messages before a closing client closes the producer", async () => {
+    await open();
+    const { client, broker } = fixture;
+    broker.autoReceipts = false;
+    const producer = await client.createProducer({ topic: "t", batchingEnabled: false });
+    const ids = lastValueFrom(from("abc").pipe(sendTo(producer, { maxInFlight: 1 }), toArray())).catch(String);
+    const closing = client.close();
+    for (const entry of [0, 1, 2]) {
+      await fixture.settle();
+      expect(broker.sent.flatMap(({ texts }) => texts)).toEqual([..."abc"].slice(0, entry + 1));
+      const { body } = broker.sent[entry];
+      broker.connection.receipt(body.producerId, Number(body.sequenceId), entry);
+    }
+    await fixture.settle();
+    await closing;
+    expect(String(await ids)).toBe("1:0:-1,1:1:-1,1:2:-1");
+  });
+
   it("fails with the error of the first rejected send", async () => {
     await open();
     const producer = await fixture.client.createProducer({ topic: "t", batchingEnabled: false });

@@ -420,6 +420,18 @@ describe("run with receipts", () => {
     expect(acks(f)).toEqual([["individual", "0"]]);
   });
 
+  it("sends the acknowledgements of a lost connection again if it delays a message but orders no keys", async () => {
+    const options = { type: undefined, ackReceiptEnabled: true, acknowledgmentGroupTimeMs: 5000 };
+    const f = await running(options, (consumer) => consumer.run(() => undefined, { orderedByKey: false }));
+    const publishTime = f.clock.now();
+    f.broker.deliver({ entryId: 0, texts: ["a"], metadata: { publishTime, deliverAtTime: publishTime + 100 } });
+    await f.settle();
+    await f.clock.advance(200);
+    f.broker.connection.drop();
+    await f.clock.advance(10_000);
+    expect(acks(f)).toEqual([["individual", "0"]]);
+  });
+
   it("drops and reports the acknowledgements of a lost connection if it orders by key", async () => {
     const f = await running({ ackReceiptEnabled: true, acknowledgmentGroupTimeMs: 5000 }, (consumer) =>
       consumer.run(() => undefined, { orderedByKey: true }),

@@ -42,3 +42,8 @@ it.each([
   const options = consumerOptions({ topic: "t", subscription, subscriptionType: "Shared", deadLetterPolicy }, () => 0);
   expect(resolveConsumerOptions(options).deadLetterPolicy).toMatchObject(deadLetterPolicy);
 });
+
+it("expects returned letters only for persistent topics", () => {
+  const [kept, fleeting] = ["persistent://public/default/a", "non-persistent://public/default/b"];
+  expect([...resolve({ topics: [kept, fleeting] }).returnTopics]).toEqual([[`${kept}-s-RETRY`, [kept]]]);
+});

@@ -1,8 +1,9 @@
 import { CommandType } from "@pulsewire/protocol";
+import { PUBLIC_GATEWAY_MARK } from "@pulsewire/protocol/letters";
 import { createSeededRandom } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { PulsarError, TimeoutError } from "../../../errors/errors.ts";
-import { checkLetterTopic } from "./letter-check.ts";
+import { checkLetterTopic, findLetterTopic } from "./letter-check.ts";
 
 const DEAD = "persistent://public/default/dead";
 const NAMES = Object.fromEntries(Object.entries(CommandType).map(([name, type]) => [type, name]));
@@ -81,4 +82,16 @@ it.each([
 
 it("rejects if the cluster gives no answer", async () => {
   await expect(check({ partitions: new TimeoutError("silent") })).rejects.toThrow("silent");
+});
+
+it.each([
+  ["an existing topic", "found", "Pulsar", [DEAD]],
+  ["an unlisted topic", "missing", "Pulsar", [`${DEAD}-other`]],
+  ["a topic behind the public gateway", "public", `Pulsewire${PUBLIC_GATEWAY_MARK}`, [DEAD]],
+])("reports %s as %s", async (_, result, serverVersion, topics) => {
+  const lookup = {
+    serviceConnection: async () => ({ handshake: { serverVersion } }),
+    topicsOfNamespace: async () => ({ topics }),
+  };
+  expect(await findLetterTopic({ lookup }, "dead")).toBe(result);
 });

@@ -61,6 +61,11 @@ describe("a letter", () => {
       message(RETRY, RETRIED),
       { ...EARLIER, REAL_SUBSCRIPTION: "s", RETRIES_RESTARTED: "true" },
     ],
+    [
+      "a returned letter, without its earlier count and its mark,",
+      message(RETRY, { ...RETRIED, REAL_SUBSCRIPTION: "s", RETURNED_LETTER: "5:5", mine: "kept" }),
+      { ...EARLIER, REAL_SUBSCRIPTION: "s", mine: "kept" },
+    ],
     ["a dead letter", message(T, EARLIER), EARLIER],
     ["our retried dead letter", message(T, { ...RETRIED, DEAD_LETTER_ATTEMPTS: "3" }), EARLIER],
     ["a retried dead letter in a topic named so", message(`${T}-DLQ`, RETRIED), EARLIER],
