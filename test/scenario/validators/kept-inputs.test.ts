@@ -367,3 +367,31 @@ it.each([
   const validator = z.object({ a: z.string().transform(convert) });
   for (const a of [ordinary, ""]) expectDelivered(validator, { a });
 });
+
+it("checks each entry of a dictionary whose keys have a transform", () => {
+  const dictionary = (items) =>
+    z.object({
+      a: z.record(
+        z.string().transform((key) => key.toLowerCase()),
+        items,
+      ),
+    });
+  expectDelivered(dictionary(z.string().transform(Number)), { a: { Apples: "3", PEARS: "4" } });
+  expectRejected(z.object({ a: z.record(z.string().transform(hash), z.number()) }), { a: { [CARD]: 1 } }, ["a.*"]);
+});
+
+it("runs a conversion only once if the payload leaves no doubt", () => {
+  let calls = 0;
+  const counted = (text) => {
+    calls++;
+    return Number(text);
+  };
+  expect(payloadOf(z.object({ a: z.string().transform(counted) }), { a: "1", stripped: 2 })).toEqual({ a: "1" });
+  expect(calls).toBe(1);
+});
+
+it("rejects a value that is no longer valid, also after it has left out an invalid default", () => {
+  const unused = new Set(["ticket"]);
+  const validator = z.object({ note: z.string().min(3).default(""), id: z.string().refine((id) => unused.delete(id)) });
+  expect(() => payloadOf(validator, { id: "ticket" })).toThrow("id cannot be read back");
+});

@@ -1,11 +1,12 @@
 // The rules of a plan. The long tests beside this file run the whole command, with modules and schemas.
-import { defineSubscription, defineTopic } from "@pulsewire/client";
+import { defineSubscription, defineTopic, PulsarError } from "@pulsewire/client";
 import { adminPath, subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { wantedTopics } from "@pulsewire/workbench/definitions/wanted-topics";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import * as rules from "../../../../packages/server/src/cli/schema-rules.ts";
 import { carryOut } from "../../../../packages/tools/src/apply/carry-out.ts";
+import { ClusterView } from "../../../../packages/tools/src/apply/cluster-view.ts";
 import { converge } from "../../../../packages/tools/src/apply/converge.ts";
 import { planOf } from "../../../../packages/tools/src/apply/plan.ts";
 import { planLines } from "../../../../packages/tools/src/apply/plan-text.ts";
@@ -368,4 +369,16 @@ it.each([
   expect(() => wantedTopics([{ module: "t.ts", exports: { own: defineTopic(name, { setup }) } }])).toThrow(
     new RegExp(`^own in t.ts: .*${reason}`),
   );
+});
+
+it("takes a policy as unknown if the role may not read it, but fails on any other error", async () => {
+  await using s = await start({ clock: "virtual" });
+  await s.t.admin.topics.create("orders");
+  const view = new ClusterView(s.cluster);
+  await view.contents(full("orders"));
+  const request = vi.spyOn(s.cluster.admin, "request");
+  request.mockRejectedValue(new PulsarError("AuthorizationError", "denied"));
+  expect(await view.inEffect(full("orders"), "messageTTL")).toEqual({ value: null, isInherited: true });
+  request.mockRejectedValue(new PulsarError("ServiceNotReady", "the broker is starting"));
+  await expect(view.inEffect(full("orders"), "retention")).rejects.toThrow("the broker is starting");
 });

@@ -1,6 +1,8 @@
 // Which topics make a namespace shared, and what a move then refuses. The long test beside this file has whole moves.
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, it } from "vitest";
+import { Changes } from "../../../../packages/tools/src/move/changes.ts";
+import { copyNamespacePolicies } from "../../../../packages/tools/src/move/policies.ts";
 import { readOtherTopics } from "../../../../packages/tools/src/move/shared-namespace.ts";
 import { inWorld } from "../../../oracles/world.ts";
 
@@ -20,6 +22,26 @@ it("finds the target's own topics in each stage, unless clients have created the
   expect(await othersIn({ stage: "copying", items: [["topic", full("mails")]] })).toEqual([full("audit")]);
   expect(await othersIn({ stage: "switching", isShared: true })).toEqual(both);
   expect(await othersIn({ stage: "switching", isShared: false })).toEqual([]);
+});
+
+it("lifts the limit on delays during the copy only if the namespace has no other topics", async () => {
+  await using source = await startTestCluster({ clock: "virtual", network: "memory" });
+  await using target = await startTestCluster({ clock: "virtual", network: "memory" });
+  const name = "public/default";
+  const delays = { active: true, tickTime: 1000, maxDeliveryDelayInMillis: 60_000 };
+  await source.admin.namespaces.setPolicy(name, "delayedDelivery", delays);
+  const limitWith = async (otherTopics) => {
+    const sides = { source: source.admin, target: target.admin };
+    await copyNamespacePolicies(
+      sides,
+      new Changes(false, { change: () => undefined, say: () => undefined }),
+      { name, otherTopics },
+      "first",
+    );
+    return (await target.admin.namespaces.getPolicy(name, "delayedDelivery")).maxDeliveryDelayInMillis;
+  };
+  expect(await limitWith([full("invoices")])).toBe(60_000);
+  expect(await limitWith([])).toBe(0);
 });
 
 it("names each policy that would change, also those that only the switch sets, and each name that it would reserve", () =>
