@@ -125,7 +125,8 @@ const CHANGES = {
     if (step.before.subscriptions.filter(isOwn).length < topic.partitions) return;
     const backlog = await countBacklog(world.console, ref, topic.partitions, subscription);
     await deleteSubscription(ref, subscription).run(world.console);
-    const { lost, after } = await outcome(isOwn);
+    const isInRetryTopic = within(`${topic.name}-${subscription}-RETRY`, subscription);
+    const { lost, after } = await outcome((own) => isOwn(own) || isInRetryTopic(own));
     expectBacklog(backlog, step, lost);
     expect(after.subscriptions.filter(isOwn)).toEqual([]);
   },
