@@ -103,7 +103,12 @@ it.each([
   [
     "batchReceive",
     {},
-    async (s) => (await s.consumer.batchReceive({ maxNumMessages: 4 })).map((message) => s.handle(message)),
+    async (s) => {
+      for (const message of await s.consumer.batchReceive({ maxNumMessages: 4 })) {
+        s.handle(message);
+        await s.consumer.acknowledge(message);
+      }
+    },
   ],
   [
     "a cumulative loop",

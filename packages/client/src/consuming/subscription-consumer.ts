@@ -367,8 +367,8 @@ export class SubscriptionConsumer implements Consumer<unknown> {
     checkOptions("pause", given, { handlers: true });
     if (given?.handlers === undefined && this.handlers?.isStartingRuns === true) {
       this.#context.warnings.once(
-        "pause() only stops fetching, so the handler still gets the messages that were already requested. To start no more, " +
-          "call pause({ handlers: true }). To keep this behaviour without the warning, pass { handlers: false }",
+        "pause() only stops fetching, so the handler still gets the requested messages. " +
+          "Call pause({ handlers: true }) to stop it, or pass false to hide this warning",
       );
     }
     this.observer?.onPause(true);

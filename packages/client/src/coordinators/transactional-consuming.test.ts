@@ -120,9 +120,9 @@ describe("an acknowledgement in a transaction", () => {
   it.each([
     [ServerError.TransactionConflict, [0, 1, 2], ["resolved", "TransactionConflict", "resolved"], 4],
     [ServerError.TransactionConflict, [1, 4], ["TransactionConflict", "resolved"], 3],
-    [ServerError.TransactionConflict, [1], ["TransactionConflict"], 1],
+    [ServerError.TransactionConflict, [1], ["TransactionConflict"], 2],
     [ServerError.NotAllowedError, [0, 1, 4], Array(3).fill("NotAllowedError"), 1],
-  ])("is repeated alone only if its request has had a conflict (%#)", async (error, indexes, outcomes, requests) => {
+  ])("is repeated alone only after a conflict (%#)", async (error, indexes, outcomes, requests) => {
     const f = await coordinated({ type: "Shared" });
     for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
     const messages = await take(f.consumer, 8);

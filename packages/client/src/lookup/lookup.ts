@@ -33,6 +33,6 @@ export interface Lookup {
 
 /** Returns the error for a request that was redirected more than `max` times. */
 export function tooMany(what: string, max: number): PulsarError {
-  const detail = `${what} was redirected more than ${max} times; the brokers may disagree about the owner of the topic`;
+  const detail = `${what} was redirected more than ${max} times; the brokers may disagree about the owner`;
   return new PulsarError("TooManyLookupRedirects", detail, { retryable: true });
 }

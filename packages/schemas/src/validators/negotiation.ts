@@ -44,7 +44,7 @@ export interface Verdict<V> {
 
 const AFRESH =
   "in development, start afresh: stop the topic's old consumers, and run `pulsewire topics delete TOPIC --force`, which also deletes its messages";
-const TO_READ = `correct the validator, or make the field optional; ${AFRESH}; only if the validator does fit the messages, skip this check with { definition: false } in jsonSchema`;
+const TO_READ = `correct the validator, or make the field optional; ${AFRESH}; only if the validator fits the messages, pass { definition: false } to jsonSchema`;
 const TO_WRITE = `keep the topic's required fields and types, and make new fields optional; ${AFRESH}; to remove a field or make it optional or nullable, set the topic's compatibility strategy to BACKWARD and deploy consumers first; if the JSON is right, pass the output of \`pulsewire schema get TOPIC --definition\` to jsonSchema as { definition }`;
 
 /**

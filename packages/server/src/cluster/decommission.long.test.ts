@@ -54,7 +54,7 @@ it("a cluster rejects and aborts decommissions while auto-recovery is off", asyn
     /still stores \d+ ledgers? and stays read-only: auto-recovery is off.*again/,
   );
   const isReadOnly = (): boolean | undefined => cluster?.bookies.find(({ id }) => id === leaving)?.bookie.readOnly;
-  await vi.waitFor(() => expect(isReadOnly()).toBe(true), { interval: 5 });
+  await expect.poll(isReadOnly, { interval: 5 }).toBe(true);
   await cluster.recovery.setEnabled(false);
   await refused;
   slow[Symbol.dispose]();

@@ -36,8 +36,8 @@ export class SlowBatches {
     // A retry has waited for its delay, and not for the rest of its batch.
     if (spent.busyMs >= BUSY_MS && spent.callsMs > spent.calls * CALL_MS && attempt.failures === 0) {
       this.#context.warnings.once(
-        `If you run several workers, set batchingEnabled: false for the producers of ${topic}. The broker gives a whole batch to one ` +
-          `worker, and this one has spent ${Math.floor(spent.busyMs / 1000)} s on a batch of ${entry.batchSize} messages for ${entry.owner.options.subscription}`,
+        `If you run several workers, set batchingEnabled: false for the producers of ${topic}. One worker gets a whole batch, ` +
+          `and this one has spent ${Math.floor(spent.busyMs / 1000)} s on a batch of ${entry.batchSize} messages for ${entry.owner.options.subscription}`,
         "slow batch",
       );
     }

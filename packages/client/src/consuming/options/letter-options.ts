@@ -158,7 +158,7 @@ function checkSlash(
   if (missing.length === 0 || !isMoved) return;
   const options = missing.map((option) => `deadLetterPolicy.${option}`).join(" and ");
   throw new InvalidConfigurationError(
-    `the slash in the name of the subscription ${subscription} puts the default topic for its failed messages into another namespace; set ${options}`,
+    `the slash in the name of the subscription ${subscription} puts its failed messages into another namespace; set ${options}`,
   );
 }
 

@@ -63,8 +63,8 @@ export class ConsumerHooks {
     warnAloud(
       this.#logger,
       `${first.topic}: the Key_Shared subscription ${this.#options.subscription} has received a batch with several keys ` +
-        `from the producer ${JSON.stringify(first.producerName)}. A batch goes to one consumer, so several consumers ` +
-        `can process the same key. Set batchingType: "KeyBased" in the producer`,
+        `from the producer ${JSON.stringify(first.producerName)}. Several consumers ` +
+        `can then process the same key. Set batchingType: "KeyBased" in the producer`,
     );
   }
 

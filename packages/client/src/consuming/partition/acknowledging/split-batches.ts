@@ -113,7 +113,7 @@ export class SplitBatches {
     warnAloud(
       context.logger,
       `${topic}: several consumers of ${options.subscription} have each finished a part of a batch. This version of ` +
-        "Pulsar keeps such a batch in the backlog, unless its brokers have acknowledgmentAtBatchIndexLevelEnabled=true",
+        "Pulsar keeps it in the backlog without acknowledgmentAtBatchIndexLevelEnabled=true",
     );
   }
 

@@ -49,8 +49,7 @@ export class TransactionAcks {
     parts.set(key, part);
     part.indexes.add(batchIndex);
     return sent.catch((error: unknown) => {
-      const isAlone = parts.size === 1 && part.indexes.size === 1;
-      if (isAlone || toPulsarError(error).code !== "TransactionConflict") throw error;
+      if (toPulsarError(error).code !== "TransactionConflict") throw error;
       return this.#wire.acknowledgeIn(id, [idOf(place, [batchIndex])], false);
     });
   }

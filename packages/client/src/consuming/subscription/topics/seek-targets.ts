@@ -56,7 +56,7 @@ export function startOfSegment(
   }
   if (typeof position === "function" || isEarliest(start.id) || isLatest(start.id)) return start;
   throw new InvalidConfigurationError(
-    "seek needs a function that returns the message id for each segment, because the reader reads a scalable topic",
+    "on a scalable topic, seek needs a function that returns the message id for each segment",
   );
 }
 
