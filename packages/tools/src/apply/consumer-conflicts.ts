@@ -58,7 +58,8 @@ const checkDelays: Check = async ({ view }, { name, policies }, { options }) => 
   if (deadLetterPolicy === undefined || waitsInRetryTopic(options)) return undefined;
   const ttlMs = Number(policies.messageTTL ?? (await view.inEffect(name, "messageTTL")).value) * 1000;
   if (ttlMs === 0) return undefined;
-  const sumMs = delaysOf(options, deadLetterPolicy.maxRedeliverCount);
+  // On a Shared subscription, a message also waits after its last failure.
+  const sumMs = delaysOf(options, deadLetterPolicy.maxRedeliverCount + (options.type === "Shared" ? 1 : 0));
   if (sumMs < ttlMs) return undefined;
   const message =
     `A failed message of ${subscription} expires before it becomes a dead letter: its delays add up to ` +
@@ -67,8 +68,8 @@ const checkDelays: Check = async ({ view }, { name, policies }, { options }) => 
   return { cause: "ttl", message };
 };
 
-function delaysOf(options: ResolvedConsumerOptions, redeliveries: number): number {
+function delaysOf(options: ResolvedConsumerOptions, count: number): number {
   let sumMs = 0;
-  for (let i = 0; i < Math.min(redeliveries, DELAYS_MAX); i++) sumMs += negativeAckDelayMs(options, i);
-  return sumMs + Math.max(0, redeliveries - DELAYS_MAX) * negativeAckDelayMs(options, DELAYS_MAX - 1);
+  for (let i = 0; i < Math.min(count, DELAYS_MAX); i++) sumMs += negativeAckDelayMs(options, i);
+  return sumMs + Math.max(0, count - DELAYS_MAX) * negativeAckDelayMs(options, DELAYS_MAX - 1);
 }

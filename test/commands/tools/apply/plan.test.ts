@@ -268,6 +268,25 @@ describe("a subscription whose consumers could not work", () => {
     expect(await causes(orders({}))).toEqual(isConflict ? ["ttl"] : []);
     expect(await causes(orders({ policies: { messageTTL: 0 } }))).toEqual([]);
   });
+
+  it.each([
+    ["Exclusive", 120],
+    ["Key_Shared", 120],
+    ["Shared", 180],
+  ])("expects the dead letter of a worker on %s after %i s, when it is stored", async (type, seconds) => {
+    await using s = await start({ clock: "virtual" });
+    const billing = (messageTTL) => subscribed(orders({ policies: { messageTTL } }), "s", { type, ...letters(2) });
+    expect(await s.summary([billing(seconds)])).toEqual(["ttl"]);
+    await s.apply([billing(seconds + 10)]);
+
+    const consumer = await s.t.client.subscribe(billing(seconds + 10));
+    void consumer.run(() => Promise.reject(new Error("No stock")), { onError: () => undefined });
+    await s.t.client.send("orders", "first");
+    await s.t.time.advance((seconds - 5) * 1000);
+    expect(await s.t.messages("orders-s-DLQ")).toHaveLength(0);
+    await s.t.time.advance(10_000);
+    expect(await s.t.messages("orders-s-DLQ")).toHaveLength(1);
+  });
 });
 
 describe("letter topics", () => {
