@@ -63,7 +63,7 @@ export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
     },
   },
   {
-    upgradeStep: 'Set `batchingType: "Default"` or `"KeyBased"` if you send interleaved keys to one partition.',
+    upgradeStep: 'Set `batchingType: "KeyBased"` if you send interleaved keys to one partition.',
     allows: ({ plan: { day, program }, baseline }) => {
       const sender = program.parts.find(({ role }) => role === "sender");
       if (sender === undefined || sender.way === "compat" || !day.events.includes("publishRate")) return {};

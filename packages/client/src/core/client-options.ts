@@ -107,7 +107,7 @@ export interface PulsarClientOptions {
   runtime?: ClientRuntime;
   /**
    * Receives log messages. You can pass `console` or a pino logger. Default: errors go to `console.error`, for example
-   * when a message handler throws, and warnings about stalls and mixed keys to `console.warn`. Others are dropped.
+   * when a message handler throws, and warnings about stalls and mixed keys to `console.warn`; the rest is dropped.
    */
   logger?: Logger;
   /**

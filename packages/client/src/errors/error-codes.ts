@@ -11,7 +11,7 @@ export type ClientErrorCode =
   /**
    * The admin API has rejected a request.
    * @retry sometimes
-   * @remedy Read `status` and `reason`. The statuses 429, 502, 503 and 504 can pass.
+   * @remedy Read `status` and `reason`. The statuses 429, 502, 503 and 504 are temporary.
    */
   | "AdminRequestFailed"
   /**
@@ -168,15 +168,15 @@ export type ClientErrorCode =
 /** The names of Pulsar's server errors. */
 export type ServerErrorName =
   /**
-   * The credentials are missing, wrong or expired.
-   * @retry no
+   * The credentials are missing, wrong or expired, or the client could not obtain them.
+   * @retry sometimes
    * @remedy Check `authentication`. For a token that expires, pass a function or a file.
    */
   | "AuthenticationError"
   /**
    * The client's role lacks a permission.
    * @retry no
-   * @remedy Grant `produce` or `consume` on the namespace. Dead-letter and retry topics need both.
+   * @remedy Grant `produce` or `consume` on the namespace. Dead letters and `retryEnable` need both.
    */
   | "AuthorizationError"
   /**

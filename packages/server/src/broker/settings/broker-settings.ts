@@ -151,9 +151,9 @@ export interface BrokerSettings
   forceDeleteNamespaceAllowed: boolean;
   /** Allows deleting a tenant together with its namespaces. Default: false. */
   forceDeleteTenantAllowed: boolean;
-  /** Number of bookies that store a ledger's entries (E). Default: 3. */
+  /** Number of bookies that store a ledger's entries (E). Default: 3 (Pulsar: 2). */
   managedLedgerDefaultEnsembleSize: number;
-  /** Number of copies of each entry (Qw). Default: 3. */
+  /** Number of copies of each entry (Qw). Default: 3 (Pulsar: 2). */
   managedLedgerDefaultWriteQuorum: number;
   /** Number of copies that bookies must store before an entry is acknowledged (Qa). Default: 2. */
   managedLedgerDefaultAckQuorum: number;
