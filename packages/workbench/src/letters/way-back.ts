@@ -28,7 +28,7 @@ export type Destination = TopicRef | "source";
 /** Says what makes a worker read its retry topic. */
 export const RETRY_READERS: string =
   "A worker reads that topic if it has a deadLetterPolicy, and the permission to consume there. " +
-  "A worker of Pulsewire 0.5.0, of compat, of Java or of another client reads it only with retryEnable.";
+  "A worker of Pulsewire 0.5.0, of compat, of a pattern, of Java or of another client reads it only with retryEnable.";
 
 /**
  * Finds the topic through which letters return. Changes nothing, because the subscription on a retry topic is the
