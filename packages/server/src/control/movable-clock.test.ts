@@ -72,3 +72,35 @@ it("skips most ticks of a long move, but not those around a timer and before the
   const around = [1, 2, 3, 37, 38, 39, 40, 41, 42, 330, 331, 332, 333, 334, 335, 997, 998, 999, 1000];
   expect(days).toEqual(expect.arrayContaining(around));
 });
+
+/** Moves by 1,000 hours with a check that wants every stop. `costOf` returns the real time of the nth check. */
+async function moveWith(costOf) {
+  const base = new ManualClock();
+  let realMs = 0;
+  base.monotonicMs = () => realMs;
+  const clock = new MovableClock(base, async () => []);
+  const hours = [0];
+  const check = () => {
+    realMs += costOf(hours.push(clock.monotonicMs() / 3_600_000) - 1);
+    clock.setTimer(1000, check, { recurring: true, startsWaits: true });
+  };
+  clock.setTimer(1000, check, { recurring: true, startsWaits: true });
+  await clock.advance(1000 * 3_600_000);
+  return { realMs, gapHours: Math.max(...hours.slice(1).map((hour, index) => hour - hours[index])) };
+}
+
+it.each([
+  ["the first stop", (n) => (n === 1 ? 300 : 0.1)],
+  ["every hundredth stop", (n) => (n % 100 === 0 ? 100 : 0.1)],
+])("skips no more ticks if a busy machine delays %s", async (_, costOf) => {
+  expect((await moveWith(costOf)).gapHours).toBeCloseTo(1, 2);
+});
+
+it.each([
+  ["each stop", () => 50],
+  ["every second stop", (n) => (n % 2) * 20],
+])("ends a move within about two seconds if clients are slow at %s", async (_, costOf) => {
+  const { realMs } = await moveWith(costOf);
+  expect(realMs).toBeGreaterThan(1500);
+  expect(realMs).toBeLessThan(2200);
+});

@@ -28,8 +28,11 @@ const QUIET_SHARE = 0.25;
 /** Returns the limit of that delay in a move of `ms`. See also `TimerOptions.startsWaits`. */
 const quietLimitMs = (ms: number): number => Math.max(90_000, ms / 40);
 
-/** Real time that one move may spend on recurring timers, in ms. If clients react slowly, more ticks are skipped. */
-const RECURRING_MS = 2000;
+/** Real time that one move spends on recurring timers before their cost counts, in ms. A busy machine delays single stops. */
+const GRACE_MS = 500;
+
+/** Real time for the remaining stops, at their average cost, in ms. If clients react slowly, more ticks are skipped. */
+const RECURRING_MS = 1500;
 
 /**
  * Longest timer that also expires while time is paused, in ms. Clients and brokers collect messages with short timers, so
@@ -173,7 +176,8 @@ export class MovableClock implements Clock {
   async #move(ms: number): Promise<void> {
     // Wait first, so that timers for work that is already in progress are set before the move.
     let limitMs = STALL_MS;
-    let stopMs = 0;
+    let stops = 0;
+    let spentMs = 0;
     const react = async (): Promise<void> => {
       const pending = await this.#reaction(limitMs);
       if (pending.length > 0) limitMs = 0;
@@ -195,10 +199,12 @@ export class MovableClock implements Clock {
         const distanceMs = Math.min(next.dueMs - seenMs, exactMs - next.dueMs);
         const startsWaits = [...this.#entries].some(({ options }) => options?.startsWaits);
         const quietMs = startsWaits ? 0 : Math.min(distanceMs * QUIET_SHARE, quietLimitMs(ms));
+        const stopMs = spentMs > GRACE_MS ? spentMs / stops : 0;
         const lateMs = Math.max(quietMs, ms / this.stopsMax, (ms * stopMs) / RECURRING_MS);
         const startMs = this.#base.monotonicMs();
         await this.#recur(Math.min(next.dueMs + lateMs, exactMs), react);
-        stopMs = this.#base.monotonicMs() - startMs;
+        spentMs += this.#base.monotonicMs() - startMs;
+        stops++;
       }
     }
     this.#moveTo(targetMs);
