@@ -1,15 +1,16 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { version } from "../../package.json";
 
 const root = join(import.meta.dirname, "..", "..");
 
-/** Returns the files below a folder that readers copy commands from. */
-function filesIn(folder: string): string[] {
+/** Returns the files below a folder, by default those that readers copy commands from. */
+function filesIn(folder: string, names = /\.(md|sh|tsx|ya?ml)$/): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return /^(\.|node_modules$|dist$|api$)/.test(entry.name) ? [] : filesIn(path);
-    return /\.(md|sh|tsx|ya?ml)$/.test(entry.name) ? [path] : [];
+    if (entry.isDirectory()) return /^(\.|node_modules$|dist$|api$)/.test(entry.name) ? [] : filesIn(path, names);
+    return names.test(entry.name) ? [path] : [];
   });
 }
 
@@ -18,7 +19,7 @@ const PAGES = [
   "CONTRIBUTING.md",
   "packages/client/README.md",
   "packages/server/README.md",
-  ...["docs", "examples", "packages/console/src"].flatMap(filesIn),
+  ...["docs", "examples", "packages/console/src"].flatMap((folder) => filesIn(folder)),
 ].map((file) => ({ file, text: readFileSync(join(root, file), "utf8") }));
 
 /** Commands that download a package by a name that is not ours on npm, or that can do so. */
@@ -54,4 +55,32 @@ it("shell examples start the command as `npx --no-install pulsewire`", () => {
     ),
   );
   expect(bare).toEqual([]);
+});
+
+const textOf = (files) => files.map((file) => readFileSync(join(root, file), "utf8")).join("\n");
+
+const MANUAL = textOf([
+  "README.md",
+  "CHANGELOG.md",
+  ...["client", "server", "pulsar-client"].map((name) => `packages/${name}/README.md`),
+  ...filesIn("docs", /\.md$/).filter((file) => !file.includes("decisions")),
+]);
+
+it("the manual names the current version, also in each tarball", () => {
+  const named = MANUAL.matchAll(/(?:pulsewire-[a-z-]+-|This manual describes )(\d+\.\d+\.\d+)/g);
+  expect(new Set([...named].map((match) => match[1]))).toEqual(new Set([version]));
+});
+
+/** The flags of runtimes, bundlers, package managers, examples and the benchmarks. */
+const OTHER_FLAGS =
+  "--accept-gaps --allow-env --allow-net --clear-screen --compile --conditions --format --hot --ignore-scripts --only " +
+  "--rounds --run --splitting --tls-min-v1";
+
+it("running text names only flags that the sources have", () => {
+  const flagsIn = (text) => new Set(text.match(/(?<![\w-])--[a-z][a-z0-9-]*/g));
+  const sources = ["server", "tools"].flatMap((name) => filesIn(`packages/${name}/src`, /(?<!\.test)\.ts$/));
+  const known = flagsIn(`${textOf(sources)} ${OTHER_FLAGS}`);
+  const named = [...flagsIn(MANUAL.match(/`[^`\n]+`/g).join(" "))];
+  expect(named).toContain("--data-dir");
+  expect(named.filter((flag) => !known.has(flag))).toEqual([]);
 });

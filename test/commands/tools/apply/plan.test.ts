@@ -277,6 +277,7 @@ describe("a subscription whose consumers could not work", () => {
     await using s = await start({ clock: "virtual" });
     const billing = (messageTTL) => subscribed(orders({ policies: { messageTTL } }), "s", { type, ...letters(2) });
     expect(await s.summary([billing(seconds)])).toEqual(["ttl"]);
+    expect(await s.summary([billing(seconds + 10)])).not.toContain("ttl");
     await s.apply([billing(seconds + 10)]);
 
     const consumer = await s.t.client.subscribe(billing(seconds + 10));
