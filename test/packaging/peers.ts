@@ -136,7 +136,7 @@ virtual("the options reach the cluster of all fixtures", async ({ pulsar, topic,
 });
 virtual.extend({ failOnPitfalls: true }).fails("a pitfall fails the test", async ({ pulsar }) => {
   await pulsar.client.send("prices", "old");
-  await pulsar.client.subscribe({ topic: "prices", subscription: "s" });
+  await pulsar.client.subscribe({ topic: "prices", subscription: "s", initialPosition: "Latest" });
   await pulsar.settle();
 });`,
   "@aws-sdk/client-s3": OFFLOADING,

@@ -66,7 +66,8 @@ export function ourApp(): App {
     if (order[0] === "open") client = new PulsarClient({ serviceUrl: order[1] });
     if (order[0] === "subscribe") {
       const [, topic, type] = order;
-      const consumer = await client.subscribe({ topic, subscription: "s", type, schema });
+      // Java starts at the latest message by default.
+      const consumer = await client.subscribe({ topic, subscription: "s", type, schema, initialPosition: "Latest" });
       consumer.run(note).catch(() => errors.push(topic));
     }
     if (order[0] === "read") {
