@@ -380,6 +380,12 @@ it("checks each entry of a dictionary whose keys have a transform", () => {
   expectRejected(z.object({ a: z.record(z.string().transform(hash), z.number()) }), { a: { [CARD]: 1 } }, ["a.*"]);
 });
 
+it("rejects a set whose texts the validator drops, because an object of its union takes it", () => {
+  const validator = v.object({ a: v.union([v.object({ id: v.optional(v.number()) }), v.set(v.string())]) });
+  expect(v.parse(validator, { a: new Set([CARD]) })).toEqual({ a: {} });
+  expectRejected(validator, { a: new Set([CARD]) }, ["a[]"]);
+});
+
 it("runs a conversion only once if the payload leaves no doubt", () => {
   let calls = 0;
   const counted = (text) => {

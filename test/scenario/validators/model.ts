@@ -225,7 +225,13 @@ export class Generator {
       case "tuple":
         return model.parts.map((part) => this.value(part));
       case "sealed":
-      case "union":
+      case "union": {
+        // Some libraries let an object without required fields take a set, and drop its items.
+        const taker = model.parts.findIndex(
+          (part) => part.kind === "object" && part.fields.every(({ presence }) => presence !== "required"),
+        );
+        return this.value(this.pick(model.parts.filter(({ kind }, i) => kind !== "set" || taker < 0 || i < taker)));
+      }
       case "events":
         return this.value(this.pick(model.parts));
       case "object": {
