@@ -158,8 +158,8 @@ async function giveUp(s: Scene, policy: object = {}): Promise<void> {
     type: "Shared",
     deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic: s.topic(DLQ), ...policy },
   });
-  await place(s);
   const running = consumer.run(() => Promise.reject(new FinalError("The order is invalid")));
+  await place(s);
   while ((await s.platform.admin.topics.stats(s.topic("orders"))).subscriptions[subscription]?.msgBacklog !== 0) {
     if (await Promise.race([running.then(() => true), sleep(100)])) throw new Error("The consumer has ended");
   }
