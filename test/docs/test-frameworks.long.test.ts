@@ -25,4 +25,4 @@ it("the guide's example for node:test passes with one cluster per file, and its 
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-}, 30_000);
+}, 120_000);

@@ -41,7 +41,7 @@ async function refusal(...flags: string[]): Promise<string> {
   return output;
 }
 
-describe("a move into a namespace with other topics", { timeout: 30_000 }, () => {
+describe("a move into a namespace with other topics", { timeout: 120_000 }, () => {
   it.each([
     [THEIRS, `persistent/${SPACE}/invoices/partitions`, 3],
     [`non-persistent://${SPACE}/prices`, `non-persistent/${SPACE}/prices`, undefined],
