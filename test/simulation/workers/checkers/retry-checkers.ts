@@ -1,6 +1,6 @@
 import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved } from "../job-states.ts";
-import { type Attempt, type Call, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
+import { type Attempt, type Call, type Incident, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import {
   attemptsMax,
   delayMsMin,
@@ -149,6 +149,13 @@ function mayBeExcused({ plan }: WorkerHistory, failed: Attempt, next: Attempt): 
   return between.some(({ stalls }) => stalls.some(({ kind }) => kind === "outage"));
 }
 
+/** Returns whether the coordinator was unreachable from a failure until the call's time limit, which is an outage. */
+function missesCoordinator({ plan, incidents }: WorkerHistory, { endMs, call }: Attempt): boolean {
+  const covers = ({ effect, fromMs, untilMs }: Incident): boolean =>
+    effect === "disruption" && fromMs <= endMs && untilMs >= call.expiresMs;
+  return plan.transactional === true && endMs < call.expiresMs && incidents.some(covers);
+}
+
 /** The application can get a message again whose dead letter cannot be stored. */
 function lacksLetterTopic({ plan, trouble }: WorkerHistory, { startMs }: Attempt): boolean {
   return plan.trouble === "dead-letter topic" && startMs < (trouble?.untilMs ?? 0);
@@ -173,7 +180,9 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[], allows:
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
     const isRewound = mayBeRewound(plan, previous) && allows("rewind");
     const isExcused =
-      isOutageByProbe(previous) || (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
+      isOutageByProbe(previous) ||
+      missesCoordinator(history, previous) ||
+      (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
     if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused && !isNamedTooLate(previous)) failures++;
     // A retry letter counts only the attempts that went through the retry topic.
     if (next.retries > previous.retries && allows("separateRetryCounts")) failures = Math.min(failures, next.retries);
@@ -232,7 +241,7 @@ function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt, al
 function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt, allows: Allows): boolean {
   const { plan } = history;
   const { job } = failed;
-  if (isOutageByProbe(failed)) return true;
+  if (isOutageByProbe(failed) || missesCoordinator(history, failed)) return true;
   if (mayBeExcused(history, failed, next) && allows("breakerExcusesFailure")) return true;
   const isUnsettled = failed.outcome === "silence" || next.startMs < failed.endMs;
   if (mayBeRewound(plan, failed) && isUnsettled && allows("rewind")) return true;
