@@ -11,6 +11,8 @@ const JOBS = { topic: "jobs", subscription: "s", initialPosition: "Earliest", ne
 async function start(texts, clientOptions = {}) {
   const logged = await startLogged({ settings: { activeConsumerFailoverDelayTimeMillis: 0 } }, clientOptions);
   const { t, client } = logged;
+  // On a busy machine, real time would end the slow handlers early.
+  t.time.pause(true);
   const send = async (all, topic = "jobs") => {
     for (const text of all.split(" ")) await client.send(topic, text, text[0] === "-" ? {} : { key: text[0] });
   };
