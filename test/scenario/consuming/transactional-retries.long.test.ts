@@ -50,3 +50,18 @@ describe.each([
     expect([topics, results, dead]).toEqual([["jobs", "jobs-s-RETRY", "jobs-s-RETRY"], [], [0]]);
   });
 });
+
+it("does not count a failure whose abort the coordinator leaves unanswered", async () => {
+  const { t, send, subscribe, dead } = await startJobs({}, { network: "memory" });
+  const consumer = await subscribe({ type: "Failover", deadLetterPolicy: { maxRedeliverCount: 1 } });
+  const attempts = [];
+  const handle = (_, { attempt }) => {
+    if (attempts.push(attempt) < 3) throw new Error("on purpose");
+  };
+  void consumer.run(handle, { transaction: { timeoutMs: 5000 } });
+  await t.time.advance(2000);
+  t.cluster.faults.commands.drop("END_TXN", { count: 1 });
+  await send(1);
+  await t.time.advance(120_000);
+  expect([attempts, dead]).toEqual([[1, 1, 2], []]);
+});
