@@ -138,7 +138,11 @@ export class RandomNamespace {
     await this.#send(model);
     for (const subscription of model.backlogs.keys()) await this.#acknowledge(model, subscription);
     if (model.table !== undefined) await compact(this.#source, model.topic);
-    if (this.#below(3) > 0) await trim(this.#source, model.topic);
+    if (this.#below(3) > 0) {
+      // After an unload, replication repeats the entries without a receipt, and `move` reports the copies.
+      await replicated(this.#source, model.topic);
+      await trim(this.#source, model.topic);
+    }
     if (this.#below(2) === 0) await this.#send(model);
   }
 
@@ -191,6 +195,14 @@ async function check({ client }: Clients, { topic, backlogs, table }: Model): Pr
     while (received.at(-1) !== "end") received.push((await consumer.receive(20_000)).text());
     expect(received, `${topic} ${subscription}`).toEqual([...backlog, "end"]);
   }
+}
+
+async function replicated({ admin }: Clients, topic: string): Promise<void> {
+  const replicators = async (): Promise<unknown[]> =>
+    Object.values((await admin.topics.stats(topic)).replication ?? {});
+  await expect
+    .poll(replicators, { timeout: 30_000 })
+    .toSatisfy((all: { replicationBacklog: number }[]) => all.every((own) => own.replicationBacklog === 0));
 }
 
 export async function compact({ admin }: Pick<Clients, "admin">, topic: string): Promise<void> {
