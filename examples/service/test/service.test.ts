@@ -84,7 +84,7 @@ test("every order is billed once, even if the service restarts", async () => {
 });
 
 test("an order that is still arriving when the service stops is accepted", async () => {
-  const orders = await cluster().client.subscribe({ topic: "orders", subscription: "test" });
+  const orders = await cluster().client.subscribe({ topic: "orders", subscription: "test", initialPosition: "Latest" });
   const service = await startService();
   // The service answers "100 Continue" when it starts to read the order.
   const slow = request(`${service.url}/orders`, { method: "POST", headers: { expect: "100-continue" } });
@@ -139,5 +139,6 @@ test("an invalid order is rejected", async () => {
 test("a deployment would leave the topics of this test as they are", async () => {
   const flags = ["--check", "--admin-url", cluster().adminUrl];
   const { stdout } = await promisify(execFile)("npm", ["run", "apply", "--", ...flags]);
-  assert.match(stdout, /is up to date: 3 topics/);
+  // The orders, the invoices, and the dead-letter and retry topics of the subscription.
+  assert.match(stdout, /is up to date: 4 topics/);
 });
