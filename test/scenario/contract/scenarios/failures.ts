@@ -40,7 +40,14 @@ export const FAILURES: readonly Scenario[] = [
     (type): Scenario => ({
       name: `holds the key of a failure on ${type} as the table says`,
       dependsOnOrder: true,
-      play: (scene, { has }) => expectOrder(scene, { type }, has("holdsKey")),
+      async play(scene, { has }) {
+        await expectOrder(scene, { type }, has("holdsKey"));
+        if (has("holdsKey")) return;
+        // A redelivery rewinds these types, which repeats later messages whose acknowledgements were on their way.
+        // A new message arrives behind those repeats.
+        await scene.send("4");
+        await scene.untilDone("4");
+      },
     }),
   ),
   {
