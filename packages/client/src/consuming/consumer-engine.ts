@@ -122,7 +122,7 @@ export class ConsumerEngine {
     const running = [...this.handlers.attempts()].length + this.handlers.lateCalls.count;
     if (running === 0) return;
     this.#parts.context.logger.warn(
-      `${this.#parts.options.subscription}: close({ drain: true }) is waiting for running handlers: ${running}. If one of them waits for this call, call close without await there`,
+      `${this.#parts.options.subscription}: close({ drain: true }) is waiting for running handlers: ${running}. In a handler, call close without await`,
     );
   }
 

@@ -367,7 +367,7 @@ describe("consumer.close({ drain: true })", () => {
     await f.settle();
     f.broker.deliver({ entryId: 0, texts: ["a"] });
     await f.clock.advance(5000);
-    expect(f.lines).toEqual([expect.stringContaining("call close without await there")]);
+    expect(f.lines).toEqual([expect.stringContaining("In a handler, call close without await")]);
     await f.clock.advance(15_000);
     await running;
     expect(results).toEqual([{ drained: false }]);

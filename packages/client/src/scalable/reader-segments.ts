@@ -157,6 +157,6 @@ export class ReaderSegments implements TopicSource {
 
 function needsSeek(topic: string): InvalidConfigurationError {
   return new InvalidConfigurationError(
-    `startMessageId must be MessageId.earliest or MessageId.latest for ${topic}; to continue after other messages, use startPosition, or call seek with a function that returns the id for each segment`,
+    `startMessageId must be MessageId.earliest or MessageId.latest for ${topic}; use startPosition, or call seek with a function that returns the id for each segment`,
   );
 }
