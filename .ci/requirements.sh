@@ -7,7 +7,8 @@ runs_all() { [ "${TEST_ALL:-}" = 1 ]; }
 missing_packages() {
   [ -x /usr/bin/chromium ] || [ -n "${CHROMIUM:-}" ] || echo chromium
   python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
-  has javac || echo openjdk-17-jdk-headless
+  # The brokers before Pulsar 5 run on the Java that they were released for.
+  compgen -G '/usr/lib/jvm/*17*/bin/java' >/dev/null || echo openjdk-17-jre-headless
   has mvn || echo maven
   PATH=$PATH:/usr/sbin has ip || echo iproute2
   { has unshare && has flock && has setsid && has prlimit; } || echo util-linux
@@ -21,7 +22,6 @@ missing_packages() {
   has WebKitWebDriver || echo webkit2gtk-driver
   has xvfb-run || echo xvfb
   has ps || echo procps
-  has go || echo golang-go
   has script || echo bsdutils
   for program in buildah debootstrap g++ xauth zsh; do PATH=$PATH:/usr/sbin has $program || echo $program; done
 }
@@ -41,10 +41,10 @@ unmet_requirements() {
   done
   [ ${#absent[@]} -eq 0 ] || echo "Basic programs are missing: ${absent[*]}. Install them, or add their folders to PATH."
 
-  local version remedy="Install Node 20.19 or newer from https://nodejs.org, which includes npm and the headers."
+  local version remedy="Install Node 26 or newer from https://nodejs.org, which includes npm and the headers."
   if ! [[ $(node --version 2>/dev/null) =~ ^v([0-9]+)\.([0-9]+) ]]; then
     echo "Node is missing. $remedy"
-  elif ((BASH_REMATCH[1] * 1000 + BASH_REMATCH[2] < 20019)); then
+  elif ((BASH_REMATCH[1] < 26)); then
     echo "Node ${BASH_REMATCH[0]#v} is too old. $remedy"
   elif ! has npm; then
     echo "npm is missing. $remedy"
@@ -54,9 +54,13 @@ unmet_requirements() {
 
   has micromamba ||
     echo "micromamba is missing. Install it as https://mamba.readthedocs.io describes, and add its folder to PATH."
-  if [[ $(javac -version 2>&1) =~ javac\ ([0-9][0-9.]*) ]] && version=${BASH_REMATCH[1]} && ((${version%%.*} < 17)); then
-    echo "Java $version is too old. Install a JDK 17, and put it first in PATH."
+  remedy="Install a JDK 25 or newer, and put it first in PATH."
+  if ! [[ $(javac -version 2>&1) =~ javac\ ([0-9][0-9.]*) ]]; then
+    echo "Java is missing. $remedy"
+  elif version=${BASH_REMATCH[1]} && ((${version%%.*} < 25)); then
+    echo "Java $version is too old. $remedy"
   fi
+  ! runs_all || has go || echo "Go is missing. Install Go 1.27 or newer from https://go.dev."
   [ -z "${CHROMIUM:-}" ] || [ -x "$CHROMIUM" ] || echo "CHROMIUM names no program. Set it to the path of Chromium or Chrome."
   [ -e .git ] || echo "This folder is not a git checkout, which the tests of the installation need. Use git clone."
   if has unshare && ! unshare --map-root-user --net --mount --pid --mount-proc --fork "$BASH" -c : 2>/dev/null; then

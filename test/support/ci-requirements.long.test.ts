@@ -30,6 +30,7 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
     for (const problem of [
       /Basic programs are missing: .*mktemp/,
       /Node is missing\. Install/,
+      /Java is missing\. Install/,
       /micromamba is missing\. Install/,
       /not a git checkout/,
       /so is apt-get\. Install .*maven/,
@@ -39,17 +40,18 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
   });
 
   it.each([
-    [{ node: "echo v20.18.3" }, "Node 20.18 is too old"],
-    [{ node: "echo v20.19.0" }, "npm is missing"],
+    [{ node: "echo v24.18.3" }, "Node 24.18 is too old"],
+    [{ node: "echo v26.0.0" }, "npm is missing"],
     [{ javac: "echo javac 1.8.0_402 >&2" }, "Java 1.8.0 is too old"],
+    [{ javac: "echo javac 21.0.4" }, "Java 21.0.4 is too old"],
     [{ unshare: "exit 1" }, "User namespaces are not allowed"],
   ])("with the programs %j says: %s", (programs, problem) => {
     expect(runWith(programs)).toContainEqual(expect.stringContaining(problem));
   });
 
-  it("asks for Node's C headers, PostgreSQL and PgBouncer only in the full run", () => {
-    const programs = { node: "echo v22.1.0", npm: "" };
-    for (const need of ["Node's C headers are missing", "postgresql", "pgbouncer"]) {
+  it("asks for Node's C headers, Go, PostgreSQL and PgBouncer only in the full run", () => {
+    const programs = { node: "echo v26.1.0", npm: "" };
+    for (const need of ["Node's C headers are missing", "Go is missing", "postgresql", "pgbouncer"]) {
       expect(runWith(programs)).not.toContainEqual(expect.stringContaining(need));
       expect(runWith(programs, { TEST_ALL: "1", PGBOUNCER: "missing" })).toContainEqual(expect.stringContaining(need));
     }

@@ -11,13 +11,19 @@ runs:
   steps:
     - uses: actions/setup-node@v4
       with:
-        # The oldest line that the packages support.
-        node-version: 20.20.2
-    # Pulsar 5.0.1 uses the runner's own Java 21.
+        node-version: 26
+    - uses: actions/setup-python@v5
+      with:
+        python-version-file: .python-version
+    - uses: actions/setup-go@v5
+      with:
+        go-version-file: test/interop/go/go.mod
+        cache: false
+    # The brokers before Pulsar 5 use the runner's own Java 17.
     - uses: actions/setup-java@v4
       with:
         distribution: temurin
-        java-version: 17
+        java-version: 25
     - uses: mamba-org/setup-micromamba@v2
     - uses: actions/cache@v4
       with:

@@ -13,7 +13,7 @@ ln -s /opt/node/bin/node base/usr/local/bin/node
 buildah from --name base scratch
 buildah add base base /
 buildah config --env PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin base
-buildah commit --rm base docker.io/library/node:22-bookworm-slim
+buildah commit --rm base docker.io/library/node:26-bookworm-slim
 
 # Only Docker's format has health checks.
 buildah build --pull-never --isolation chroot --format docker -f "$dockerfile" -t pulsewire:local tree

@@ -85,12 +85,12 @@ const WITH_LOOPBACK = ["sh", "-c", 'PATH=$PATH:/usr/sbin ip link set lo up && "$
 const AS_ROOT = process.getuid?.() === 0 ? [] : ["sudo", "--non-interactive"];
 const START = ["node", "--conditions=source", "--import", "tsx", join(import.meta.dirname, "start.ts")];
 
-/** Has Node 22, which Nuxt, SvelteKit, wrangler and the Dockerfile need, and the driver of Firefox. */
+/** Has an installation of the Dockerfile's Node, and the driver of Firefox. */
 let programs: string;
 
 beforeAll(async () => {
   await pack();
-  programs = await fromCondaForge("nodejs=22.22.3", "geckodriver=0.37.1");
+  programs = await fromCondaForge("nodejs=26.10.0", "geckodriver=0.37.1");
 });
 afterAll(removeProjects);
 
