@@ -96,14 +96,8 @@ const LARGE_SUITES: TestUserConfig = {
 // Vitest would run all projects by default. These only run if they are named.
 const namesProject = process.argv.some((argument) => /^--project(=|$)/.test(argument));
 
-/** The compiler's options as text. Vite would otherwise search the projects of tsconfig.json for each file, which is slow. */
-function compilerOptions(): string {
-  const base = JSON.parse(readFileSync(join(import.meta.dirname, "tsconfig.base.json"), "utf8"));
-  return JSON.stringify({ compilerOptions: { ...base.compilerOptions, jsx: "react-jsx" } });
-}
-
 const config: ViteUserConfigFnObject = defineConfig(({ mode }) => ({
-  esbuild: { tsconfigRaw: compilerOptions() },
+  oxc: { jsx: { runtime: "automatic" } },
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {

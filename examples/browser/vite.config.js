@@ -3,7 +3,7 @@ import { defineConfig } from "vite";
 const project = (environment, file) => ({ extends: true, test: { name: environment, environment, include: [file] } });
 
 export default defineConfig({
-  esbuild: { jsx: "automatic" },
+  oxc: { jsx: { runtime: "automatic" } },
   // In development, Vite takes the place of nginx, and a local server that of the gateway.
   server: { proxy: { "/ws/binary": { target: "ws://127.0.0.1:8080", ws: true } } },
   test: {

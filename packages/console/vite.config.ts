@@ -8,7 +8,7 @@ const config: UserConfigFnObject = defineConfig(({ command }) => ({
   base: command === "build" ? "./" : "/console/",
   // Use the sources of the client, so that it does not have to be built first.
   resolve: { conditions: ["source", "browser", "module", "development|production"] },
-  esbuild: { jsx: "automatic" },
+  oxc: { jsx: { runtime: "automatic" } },
   build: {
     target: "es2022",
     // The server allows only its own scripts and styles, not those in the page or in `data:` URLs.
@@ -17,7 +17,7 @@ const config: UserConfigFnObject = defineConfig(({ command }) => ({
     manifest: "manifest.json",
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rollupOptions: {
+    rolldownOptions: {
       onwarn: (warning, warn) => {
         // Libraries mark modules for frameworks that also render on a server.
         if (warning.code !== "MODULE_LEVEL_DIRECTIVE") warn(warning);

@@ -59,7 +59,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
   /** Is `PULSAR_TRANSPORT`, unless the application sets another id to tell two servers apart. */
   override transportId: symbol = PULSAR_TRANSPORT;
   /** Tells Nest that the transport itself logs the failures of event handlers. */
-  readonly propagatesEventHandlerErrors: boolean = true;
+  override readonly propagatesEventHandlerErrors: boolean = true;
   /** Receives the log of the transport and its client. */
   protected override readonly logger: LoggerService = new Logger("ServerPulsar");
   readonly #coders: Pick<ServerPulsarOptions, "serializer" | "deserializer">;
