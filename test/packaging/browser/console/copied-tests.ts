@@ -4,7 +4,7 @@ import { root } from "../../../support/bundle.ts";
 import { outputOf } from "../../../support/process.ts";
 
 const CONFIG = {
-  esbuild: { target: "es2022" },
+  oxc: { target: "es2022" },
   ssr: { resolve: { conditions: ["source", "node"] } },
   test: { isolate: false, maxWorkers: 1, silent: "passed-only" },
 };
