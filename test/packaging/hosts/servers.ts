@@ -67,6 +67,6 @@ export async function checkImage(): Promise<void> {
   await assert.rejects(output(health), /Not healthy/);
   serve(`${inside} ${Cmd.join(" ")}`);
   await eventually(() => output(health));
-  assert.equal(await output("ps -C node -o uid=,args= | awk '/standalone/ { print $1 }'"), "10000\n");
+  assert.equal(await output("ps -eo uid=,args= | awk '$2 ~ /node$/ && /standalone/ { print $1 }'"), "10000\n");
   assert.deepEqual(await trips(), NODE_TRIPS);
 }

@@ -27,7 +27,7 @@ export interface Example {
 const KEEPS_TEXT = /throws on its result|to a secret|transform of keys|morphs|transformations|a decimal/;
 /** The examples with a value that the derived definition does not allow. */
 const UNDESCRIBED =
-  /under catch|preprocessor that throws|^zod 4: (literals, in|optional items|formats)|Schema: a schema chosen|any object/;
+  /under catch|preprocessor that throws|^zod 4: (optional items|formats)|Schema: a schema chosen|any object/;
 
 /** Returns the options without which `send` rejects a value of an example. */
 export function optionsFor(name: string): JsonSchemaOptions {
