@@ -29,7 +29,14 @@ const GROWTH_MAX = {
 };
 
 /** Compiled code would otherwise make the heap grow for months. */
-const FLAGS = ["--expose-gc", "--no-opt", "--no-sparkplug", "--no-flush-bytecode", "--no-lazy-feedback-allocation"];
+const FLAGS = [
+  "--expose-gc",
+  "--no-opt",
+  "--no-maglev",
+  "--no-sparkplug",
+  "--no-flush-bytecode",
+  "--no-lazy-feedback-allocation",
+];
 
 it.for(firstOf(["running", "restarted", "reset"], 1))(
   `a server that is %s every day does not grow in ${days} days, seed ${seed}`,
