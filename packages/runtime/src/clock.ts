@@ -14,7 +14,7 @@ export interface TimerOptions {
    */
   recurring?: boolean;
   /**
-   * Whether the periodic check can start a long waiting time, which a late check would distort. A manual clock then skips
+   * Whether the periodic check starts or counts a waiting time, which a late check would distort. A manual clock then skips
    * as few checks as it can. Default: false.
    */
   startsWaits?: boolean;

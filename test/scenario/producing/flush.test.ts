@@ -22,14 +22,12 @@ describe("flush", () => {
     expect(await done(flushed)).toEqual(["IncompatibleSchema", 1]);
   });
 
-  it("rejects if a stalled broker makes the producer refuse a waiting message", async () => {
+  it.each([2000, 10_000])("rejects if a broker stalls for a waiting message's %i ms", async (queueFullGraceMs) => {
     const { t, client, done } = await start();
-    const producer = await done(
-      client.createProducer({ topic: "orders", maxPendingMessages: 1, queueFullGraceMs: 100 }),
-    );
+    const producer = await done(client.createProducer({ topic: "orders", maxPendingMessages: 1, queueFullGraceMs }));
     const receipt = t.cluster.faults.holdReceipt();
     const results = Promise.all([producer.send("a"), producer.send("b"), producer.flush()].map(outcome));
-    await t.time.advance(200);
+    await t.time.advance(1.3 * queueFullGraceMs);
     receipt.release();
     expect(await done(results)).toEqual(["resolved", "ProducerQueueIsFull", "ProducerQueueIsFull"]);
   });

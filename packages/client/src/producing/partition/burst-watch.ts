@@ -32,7 +32,7 @@ export class BurstWatch {
   /** Called when a send begins to wait. */
   onWait(): void {
     const { clock, graceMs } = this.#options;
-    this.#ticker ??= clock.setTicker(Math.ceil(graceMs / CHECKS), this.#check);
+    this.#ticker ??= clock.setTicker(Math.ceil(graceMs / CHECKS), this.#check, { startsWaits: true });
   }
 
   onProgress(): void {
