@@ -22,7 +22,7 @@ describe("flush", () => {
     expect(await done(flushed)).toEqual(["IncompatibleSchema", 1]);
   });
 
-  it.each([2000, 10_000])("rejects if a broker stalls for a waiting message's %i ms", async (queueFullGraceMs) => {
+  it.each([2000, 10_000])("rejects if the broker stalls beyond a grace of %i ms", async (queueFullGraceMs) => {
     const { t, client, done } = await start();
     const producer = await done(client.createProducer({ topic: "orders", maxPendingMessages: 1, queueFullGraceMs }));
     const receipt = t.cluster.faults.holdReceipt();
