@@ -9,7 +9,6 @@ missing_packages() {
   python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
   # The brokers before Pulsar 5 run on the Java that they were released for.
   compgen -G '/usr/lib/jvm/*17*/bin/java' >/dev/null || echo openjdk-17-jre-headless
-  has mvn || echo maven
   PATH=$PATH:/usr/sbin has ip || echo iproute2
   { has unshare && has flock && has setsid && has prlimit; } || echo util-linux
   local program
@@ -59,6 +58,12 @@ unmet_requirements() {
     echo "Java is missing. $remedy"
   elif version=${BASH_REMATCH[1]} && ((${version%%.*} < 25)); then
     echo "Java $version is too old. $remedy"
+  fi
+  remedy="Install Maven 3.10 or newer from https://maven.apache.org, and put it first in PATH."
+  if ! [[ $(mvn --version 2>/dev/null) =~ Maven\ ([0-9]+)\.([0-9]+) ]]; then
+    echo "Maven is missing, or does not start. $remedy"
+  elif ((BASH_REMATCH[1] * 100 + BASH_REMATCH[2] < 310)); then
+    echo "${BASH_REMATCH[0]} is too old. $remedy"
   fi
   ! runs_all || has go || echo "Go is missing. Install Go 1.27 or newer from https://go.dev."
   [ -z "${CHROMIUM:-}" ] || [ -x "$CHROMIUM" ] || echo "CHROMIUM names no program. Set it to the path of Chromium or Chrome."

@@ -31,9 +31,10 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
       /Basic programs are missing: .*mktemp/,
       /Node is missing\. Install/,
       /Java is missing\. Install/,
+      /Maven is missing.* Install/,
       /micromamba is missing\. Install/,
       /not a git checkout/,
-      /so is apt-get\. Install .*maven/,
+      /so is apt-get\. Install .*util-linux/,
     ]) {
       expect(lines).toContainEqual(expect.stringMatching(problem));
     }
@@ -44,6 +45,7 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
     [{ node: "echo v26.0.0" }, "npm is missing"],
     [{ javac: "echo javac 1.8.0_402 >&2" }, "Java 1.8.0 is too old"],
     [{ javac: "echo javac 21.0.4" }, "Java 21.0.4 is too old"],
+    [{ mvn: "echo Apache Maven 3.9.11" }, "Maven 3.9 is too old"],
     [{ unshare: "exit 1" }, "User namespaces are not allowed"],
   ])("with the programs %j says: %s", (programs, problem) => {
     expect(runWith(programs)).toContainEqual(expect.stringContaining(problem));

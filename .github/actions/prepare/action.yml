@@ -24,6 +24,13 @@ runs:
       with:
         distribution: temurin
         java-version: 25
+    - name: Install Maven
+      shell: bash
+      env:
+        MAVEN: 3.10.3
+      run: |
+        curl -fsSL "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$MAVEN/apache-maven-$MAVEN-bin.tar.gz" | tar -xzC "$RUNNER_TEMP"
+        echo "$RUNNER_TEMP/apache-maven-$MAVEN/bin" >>"$GITHUB_PATH"
     - uses: mamba-org/setup-micromamba@v2
     - uses: actions/cache@v4
       with:
