@@ -6,7 +6,7 @@ import { z } from "zod";
 import { CLEANINGS } from "../../scenario/validators/cleanings.ts";
 import { history } from "../../scenario/validators/edits.ts";
 import { EXAMPLES, optionsFor } from "../../scenario/validators/examples.ts";
-import { DESCRIBING, LIBRARIES, type Library, outputOf } from "../../scenario/validators/libraries.ts";
+import { ANY_INPUT, DESCRIBING, LIBRARIES, type Library, outputOf } from "../../scenario/validators/libraries.ts";
 import { Generator, type Model, textOf } from "../../scenario/validators/model.ts";
 import { expectRead, newTopic, print, seeds, startBroker } from "../../scenario/validators/trial.ts";
 import { forSuite } from "../../support/suite-options.ts";
@@ -144,6 +144,8 @@ describe.each(DESCRIBING)("ef05bc8 with $name", (library) => {
 });
 
 describe.each(RELEASES.slice(RELEASES.indexOf(FIRST)))("after %s", (release) => {
+  // Earlier releases store every input, and reject the option.
+  const anyInput = RELEASES.indexOf(release) >= RELEASES.indexOf("0.6.0") ? ANY_INPUT : {};
   let old: typeof today;
   beforeAll(async () => {
     old = release === FIRST ? released : await releasedClient(release);
@@ -153,7 +155,7 @@ describe.each(RELEASES.slice(RELEASES.indexOf(FIRST)))("after %s", (release) => 
     for (const { name, validator, values } of EXAMPLES) {
       // Converting this validator, as ef05bc8 does, unfolds it so far that zod overflows the stack.
       if (name.includes("endless")) continue;
-      const theirs = attempt(() => old.jsonSchema(validator));
+      const theirs = attempt(() => old.jsonSchema(validator, anyInput));
       const ours = today.jsonSchema(validator);
       for (const value of values) {
         const expected = outputOf(validator, value)!.value;
@@ -175,7 +177,7 @@ describe.each(RELEASES.slice(RELEASES.indexOf(FIRST)))("after %s", (release) => 
     for (const { name, make, value, needs } of CLEANINGS) {
       if (needs !== undefined && lacks.includes(needs)) continue;
       const validator = build(make);
-      const theirs = old.jsonSchema(validator);
+      const theirs = old.jsonSchema(validator, anyInput);
       const ours = today.jsonSchema(validator);
       const expected = outputOf(validator, value)!.value;
       // Version 0.2.0 rejects a value if a transform throws on its own result.
