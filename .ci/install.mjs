@@ -9,6 +9,9 @@ import { exclusively } from "./lock.mjs";
 
 const root = join(import.meta.dirname, "..");
 
+/** Overrides the user's own settings. The packages build on Node 20, although a library of the tests asks for Node 22. */
+const SETTINGS = ["--include=dev", "--global=false", "--engine-strict=false"];
+
 function isInstalled(cwd) {
   const installed = join(cwd, "node_modules", ".package-lock.json");
   const wanted = join(cwd, "package-lock.json");
@@ -21,7 +24,7 @@ async function install() {
     const cwd = join(root, folder);
     if (isInstalled(cwd)) continue;
     console.error(`Installing dependencies${folder && ` of ${folder}`} ...`);
-    const npm = spawn("npm", ["ci", "--include=dev", "--global=false", "--no-audit", "--no-fund", "--loglevel=error"], {
+    const npm = spawn("npm", ["ci", ...SETTINGS, "--no-audit", "--no-fund", "--loglevel=error"], {
       cwd,
       stdio: ["ignore", 2, 2],
       shell: process.platform === "win32",
