@@ -1,0 +1,2 @@
+// Without this file, vitest would use the settings of the repository around this folder.
+export default {};
