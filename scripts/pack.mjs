@@ -45,8 +45,10 @@ async function pack(name) {
 }
 
 mkdirSync(dist, { recursive: true });
-for (const file of tarballsIn(dist)) rmSync(join(dist, file));
+console.error("Building the packages ...");
 await buildPackages();
+// Projects depend on the earlier tarballs, so these stay if the build fails or is interrupted.
+for (const file of tarballsIn(dist)) rmSync(join(dist, file));
 await Promise.all(PUBLISHED.map(pack));
 for (const file of tarballsIn(dist).sort()) {
   const path = join(dist, file);
