@@ -57,7 +57,8 @@ async function build() {
   const vite = await import("vite");
   const { output } = await vite.build({ root: folder, logLevel: "warn", build: { write: false } });
   // Replace the folder at once, because a server may be serving it.
-  const staging = join(folder, `dist-${process.pid}`);
+  const staging = join(folder, "dist-next");
+  rmSync(staging, { recursive: true, force: true });
   const first = firstView(output);
   let firstBytes = 0;
   let allBytes = 0;
