@@ -28,6 +28,28 @@ describe("with queueFullGraceMs", () => {
     );
   });
 
+  it.each([
+    ["a burst", 500, "resolved"],
+    ["an outage", 1000, FULL],
+  ])("a send without room gets the same grace after %s", async (_, silentMs, result) => {
+    const { broker, producer, clock } = await start(OPTIONS);
+    broker.autoReceipts = false;
+    const earlier = numbers(3).map((text) => outcome(producer.send(text)));
+    await clock.advance(silentMs);
+    broker.autoReceipts = true;
+    for (const id of [0, 1]) broker.connection.receipt(broker.sent[0].body.producerId, id, id);
+    expect(await Promise.all(earlier)).toEqual(["resolved", "resolved", result]);
+    await clock.advance(5000);
+
+    broker.autoReceipts = false;
+    const sends = numbers(3).map((text) => outcome(producer.send(text)));
+    await clock.advance(999);
+    expect(await isSettled(sends[2])).toBe(false);
+    await clock.advance(1);
+    expect(await isSettled(sends[2])).toBe(true);
+    expect(await sends[2]).toBe(FULL);
+  });
+
   it("a shorter send timeout also rejects sends without room as ProducerQueueIsFull", async () => {
     const { broker, producer, clock } = await start({ ...OPTIONS, sendTimeoutMs: 200 });
     broker.autoReceipts = false;
