@@ -42,13 +42,24 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
 
   it.each([
     [{ node: "echo v24.18.3" }, "Node 24.18 is too old"],
+    [{ node: "echo v25.9.0" }, "Node 25.9 is too old"],
     [{ node: "echo v26.0.0" }, "npm is missing"],
     [{ javac: "echo javac 1.8.0_402 >&2" }, "Java 1.8.0 is too old"],
     [{ javac: "echo javac 21.0.4" }, "Java 21.0.4 is too old"],
+    [{ javac: "echo javac 24" }, "Java 24 is too old"],
     [{ mvn: "echo Apache Maven 3.9.11" }, "Maven 3.9 is too old"],
     [{ unshare: "exit 1" }, "User namespaces are not allowed"],
   ])("with the programs %j says: %s", (programs, problem) => {
     expect(runWith(programs)).toContainEqual(expect.stringContaining(problem));
+  });
+
+  it.each([
+    ["the oldest supported versions", "v26.0.0", "25", "3.10.0"],
+    ["later updates", "v26.10.1", "25.0.2", "3.11.1"],
+    ["later major versions", "v27.0.0", "26-ea", "4.0.0-rc-5"],
+  ])("accepts %s of Node, Java and Maven", (_, node, java, maven) => {
+    const programs = { node: `echo ${node}`, npm: "", javac: `echo javac ${java}`, mvn: `echo Apache Maven ${maven}` };
+    expect(runWith(programs).filter((line) => /Node|Java|Maven/.test(line))).toEqual([]);
   });
 
   it("asks for Node's C headers, Go, PostgreSQL and PgBouncer only in the full run", () => {
