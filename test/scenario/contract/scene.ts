@@ -49,7 +49,11 @@ export class Scene implements AsyncDisposable {
     const topic = this.topic + suffix;
     const { topics, subscriptions } = this.admin;
     await (partitions > 0 ? topics.createPartitioned(topic, partitions) : topics.create(topic));
-    await subscriptions.create(topic, SUBSCRIPTION, "earliest");
+    const subscribe = () => subscriptions.create(topic, SUBSCRIPTION, "earliest");
+    // Pulsar 4.0 can fail to load a partition that it has just created, if both steps write its metadata at the same time.
+    await subscribe().catch((error) =>
+      /BadVersionException/.test(error.message) ? subscribe() : Promise.reject(error),
+    );
     this.#topics.set(topic, partitions);
     return topic;
   }
