@@ -182,6 +182,8 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     const namespace = await existingNamespace();
     await admin.topics.createPartitioned(`${namespace}/a`, 3);
     await admin.subscriptions.create(`${namespace}/a-partition-1`, "s");
+    // Load the partition first. Otherwise Pulsar 2.10 loads it during the deletion, and can then keep it in memory.
+    await admin.topics.stats(`${namespace}/a-partition-2`);
     await admin.request("DELETE", `/admin/v2/persistent/${namespace}/a-partition-2`);
     const module = write(
       namespace,
