@@ -32,8 +32,10 @@ done
 # The tests name fixed addresses, so they only get a loopback interface of their own.
 isolated=(unshare --map-root-user --net bash -c 'PATH=$PATH:/usr/sbin ip link set lo up && exec "$@"' bash)
 # The rewritten classes have no stack map frames, so they cannot be verified.
+# Tests block the threads of Java's common pool, which would have only one on 2 cores.
 "${isolated[@]}" java -Xmx3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:-PrintWarnings \
   -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "${opens[@]}" \
+  -Djava.util.concurrent.ForkJoinPool.common.parallelism=16 \
   -Djava.io.tmpdir="$scratch" -Dlogs="$logs" -cp "$classpath" \
   suite.Runner "$build/tests/plan.tsv" "$here/cannot-judge.tsv" "$here/alone.txt" "${names[@]}" &
 wait $!
