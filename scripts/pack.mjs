@@ -47,9 +47,10 @@ async function pack(name) {
 mkdirSync(dist, { recursive: true });
 console.error("Building the packages ...");
 await buildPackages();
-// Projects depend on the earlier tarballs, so these stay if the build fails or is interrupted.
-for (const file of tarballsIn(dist)) rmSync(join(dist, file));
 await Promise.all(PUBLISHED.map(pack));
+// Remove other versions last, because projects still depend on them if packing fails or is interrupted.
+const current = PUBLISHED.map((name) => tarballName(name));
+for (const file of tarballsIn(dist)) if (!current.includes(file)) rmSync(join(dist, file));
 for (const file of tarballsIn(dist).sort()) {
   const path = join(dist, file);
   console.log(`${relative(process.cwd(), path)} (${(statSync(path).size / 1024).toFixed(0)} KB)`);
