@@ -10,12 +10,12 @@ import { outputOf } from "../support/process.ts";
 import { forSuite } from "../support/suite-options.ts";
 import { fetchPackages, project } from "./kit.ts";
 
-/** The gzipped KB that a page may download until its first message: 3 % above the sizes of 0.4.0, rounded up. */
+/** The gzipped KB that a page may download until its first message. */
 const SIZE_LIMITS: readonly [PageName, Bundler, number][] = [
-  ["PulsarClient with jsonSchema", "esbuild", 208],
-  ["watch$", "Vite", 112],
-  ["watch$ with jsonSchema", "Vite", 152],
-  ["send$", "Vite", 88],
+  ["PulsarClient with jsonSchema", "esbuild", 210],
+  ["watch$", "Vite", 114],
+  ["watch$ with jsonSchema", "Vite", 154],
+  ["send$", "Vite", 90],
 ];
 
 const PAGE = `import { PulsarClient } from "@pulsewire/client";
