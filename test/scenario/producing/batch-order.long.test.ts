@@ -21,7 +21,8 @@ it.each([
   ["one partition", 1, {}, IN_ORDER],
   ["the name of a partition", 3, { topic: "t-partition-1" }, IN_ORDER],
   ["a definition", 0, { topic: defineTopic("t") }, IN_ORDER],
-  ["a router for three partitions", 3, toFirst, BY_KEY],
+  ["a router for three partitions", 3, toFirst, IN_ORDER],
+  ["a router and KeyBased", 3, { ...toFirst, batchingType: "KeyBased" }, BY_KEY],
   ["KeyBased", 0, { batchingType: "KeyBased" }, BY_KEY],
   ["Default", 3, { ...toFirst, batchingType: "Default" }, [CALLS.join(" ")]],
 ])("batches keys for %s", async (_, partitions, options, entries) => {
@@ -56,11 +57,13 @@ it("batches by key once the topic has gained partitions", async () => {
   const { t, client } = await startService();
   await t.admin.topics.createPartitioned("t", 1);
   const delays = { autoUpdatePartitionsIntervalMs: 1000, batchingMaxPublishDelayMs: 10_000 };
-  const producer = await client.createProducer({ topic: "t", ...toFirst, ...delays });
-  const early = producer.send("c0", { key: "c" });
+  const producer = await client.createProducer({ topic: "t", ...delays });
+  const early = producer.send("c0", { key: "d", orderingKey: "c" });
   await t.admin.topics.updatePartitions("t", 2);
   await t.time.advance(2000);
-  const entries = entriesOf((text, more) => producer.send(text, more));
+  // All messages get the key of the first partition, and batches follow the ordering key.
+  const send = (text, more) => producer.send(text, { key: "d", ...more });
+  const entries = entriesOf(send, (orderingKey) => ({ orderingKey }));
   await Promise.all([early, producer.flush()]);
   expect(await entries).toEqual(BY_KEY);
   expect((await t.messages("t")).map((message) => message.text()).join(" ")).toBe(`c0 ${BY_KEY.join(" ")}`);
