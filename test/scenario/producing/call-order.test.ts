@@ -61,3 +61,27 @@ describe("a partition stores alternating keys", () => {
     },
   );
 });
+
+describe("a definition with a key, on a topic without partitions,", () => {
+  const schema = stringSchema();
+  const keyed = defineTopic("orders", { schema, key: (text) => ROWS[text].key });
+  const entriesOf = (ids) => new Set(ids.map(({ entryId }) => entryId)).size;
+
+  it.each(["client.send", "createProducer"])("makes one batch for each key with %s", async (way) => {
+    const { t, client, done } = await start();
+    await t.admin.subscriptions.create("orders", "s", "earliest");
+    const producer = await client.createProducer({ topic: keyed });
+    const send = ({ data }) => (way === "client.send" ? client.send(keyed, data) : producer.send({ value: data }));
+    expect(entriesOf(await done(Promise.all(ROWS.map(send))))).toBe(9);
+    const stored = (await t.messages("orders")).map((message) => message.text());
+    expect(stored).toEqual(ROWS.toSorted((a, b) => a.key.localeCompare(b.key)).map(({ data }) => data));
+  });
+
+  it("leaves the order of the calls to a definition without a key that shares its producer", async () => {
+    const { client, done, publishers } = await start();
+    const keyless = defineTopic("orders", { schema });
+    await done(client.send(keyed, "0"));
+    const ids = await done(Promise.all(ROWS.map(({ data, key }) => client.send(keyless, data, { key }))));
+    expect([followCalls(ids), await publishers("orders")]).toEqual([true, 1]);
+  });
+});
