@@ -15,6 +15,7 @@ import { APPLICATION_OBSERVATIONS } from "./application-observations.ts";
 import { BATCH_OBSERVATIONS } from "./batch-observations.ts";
 import { factsOf } from "./facts.ts";
 import { OBSERVATIONS, Subject } from "./observations.ts";
+import { OVERLAP_OBSERVATIONS } from "./overlap-observations.ts";
 import type { StrictSuite } from "./strict-observations.ts";
 
 /** The settings whose default stays ours with a profile. */
@@ -74,10 +75,11 @@ export function compareProfile(version: Version): void {
 }
 
 /** Declares the tests that compare a profile with the real broker of its version, both with transactions. */
-export function compareBatches(version: Version, real: () => ServerAddress): void {
+export function compareTransactions(version: Version, real: () => ServerAddress): void {
   const settings = { transactionCoordinatorEnabled: true, systemTopicEnabled: true };
   const ours = forSuite(() => startCluster({ pulsarVersion: version, settings }));
-  compareObservations(BATCH_OBSERVATIONS, ours, real);
+  // Later versions have batch indexes by default.
+  compareObservations({ ...(version < "4.1" ? BATCH_OBSERVATIONS : {}), ...OVERLAP_OBSERVATIONS }, ours, real);
 }
 
 /** Declares the tests that compare a profile with the real broker where our server is otherwise more forgiving. */

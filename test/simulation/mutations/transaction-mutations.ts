@@ -88,8 +88,13 @@ export const TRANSACTION_MUTATIONS: readonly Mutation[] = [
     edits: [
       {
         file: `${TRANSACTIONS}/held-acks.ts`,
-        from: "const acked = this.#cursor.ackSetOf(position);",
-        to: "const acked = undefined;",
+        from: "this.#overlaps(ack, this.#cursor.ackSetOf(ack.position));",
+        to: "false;",
+      },
+      {
+        file: `${TRANSACTIONS}/held-acks.ts`,
+        from: "return this.unheld(position, this.#cursor.ackSetOf(position));",
+        to: "return this.unheld(position, undefined);",
       },
     ],
   },

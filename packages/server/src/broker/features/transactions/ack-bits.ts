@@ -5,6 +5,19 @@ export function intersection(a: AckSet, b: AckSet): AckSet {
   return a.map(({ low, high }, i) => ({ low: (low & (b[i]?.low ?? 0)) >>> 0, high: (high & (b[i]?.high ?? 0)) >>> 0 }));
 }
 
+/** Returns the messages that are unacknowledged in `left`, and those that `ackSet` acknowledges. */
+export function release(left: AckSet, ackSet: AckSet, batchSize: number): AckSet {
+  const half = (first: number): number =>
+    (halfOf(left, first) | (first < batchSize ? ackedBits(ackSet, first, batchSize) : 0)) >>> 0;
+  const length = Math.max(left.length, Math.ceil(batchSize / 64));
+  return Array.from({ length }, (_, i) => ({ low: half(i * 64), high: half(i * 64 + 32) }));
+}
+
+/** Returns the number of words up to the last one with an unacknowledged message. */
+export function wordsInUse(ackSet: AckSet): number {
+  return ackSet.findLastIndex(({ low, high }) => low !== 0 || high !== 0) + 1;
+}
+
 /** Returns whether all messages are acknowledged. */
 export function isComplete(ackSet: AckSet): boolean {
   return ackSet.every(({ low, high }) => low === 0 && high === 0);

@@ -25,7 +25,7 @@ const step = fc.record({
 
 it("holds each message of a batch for one transaction, until that transaction ends", () => {
   const property = fc.property(fc.array(step, { size: "medium" }), (steps) => {
-    const held = new HeldAcks("t", CURSOR, true);
+    const held = new HeldAcks("t", CURSOR, { combinesParts: true });
     let model = [];
     const heldOf = (entryId) => model.filter((ack) => ack.entryId === entryId).flatMap(({ named }) => named);
     for (const { transaction, entryId, indexes, ends } of steps) {

@@ -7,38 +7,52 @@ import {
   type Position,
 } from "../../../managed-ledger/index.ts";
 import { BrokerError } from "../../broker-error.ts";
+import type { Profile } from "../../settings/profiles.ts";
 import { PositionMap } from "../../subscription/dispatch/position-map.ts";
 import type { HeldAck, TransactionAcks } from "../../subscription/subscription-transactions.ts";
-import { countAcked, firstUnacked, intersection, isComplete, isUnacked, overlap } from "./ack-bits.ts";
+import {
+  countAcked,
+  firstUnacked,
+  intersection,
+  isComplete,
+  isUnacked,
+  overlap,
+  release,
+  wordsInUse,
+} from "./ack-bits.ts";
 
 /** The acknowledgements that are not part of an open transaction. */
 type AcknowledgedCursor = Pick<ManagedCursor, "isAcknowledged" | "ackSetOf" | "markDeleted">;
 
+/** How a broker judges acknowledgements in transactions. */
+export interface AckRules extends Pick<Profile, "missesAckConflicts" | "strandsRejectedAcks" | "printsAckSets"> {
+  /** If false, the acknowledged part of a batch looks like one that an open transaction holds. */
+  readonly combinesParts: boolean;
+}
+
 /** The held acknowledgements of one entry. */
 interface HeldEntry {
-  readonly acks: HeldAck[];
+  acks: number;
+  readonly isWhole: boolean;
   /** The messages that none of them holds. Empty if one holds the whole entry. */
   left: AckSet;
 }
 
 /**
  * The acknowledgements of open transactions on one subscription. Their messages are neither acknowledged nor delivered
- * again. Two transactions cannot hold the same message.
+ * again. Two transactions cannot hold the same message, except with `missesAckConflicts`.
  */
 export class HeldAcks {
   readonly #label: string;
   readonly #cursor: AcknowledgedCursor;
-  readonly #combinesParts: boolean;
+  readonly #rules: AckRules;
   readonly #entries = new PositionMap<HeldEntry>();
   readonly #transactions = new Map<string, TransactionAcks>();
   #cumulative: { readonly transaction: string; readonly ack: HeldAck } | undefined;
 
-  /**
-   * @param label The topic and subscription, for the messages of errors.
-   * @param combinesParts If false, the acknowledged part of a batch looks like one that an open transaction holds.
-   */
-  constructor(label: string, cursor: AcknowledgedCursor, combinesParts: boolean) {
-    this.#combinesParts = combinesParts;
+  /** @param label The topic and subscription, for the messages of errors. */
+  constructor(label: string, cursor: AcknowledgedCursor, rules: AckRules) {
+    this.#rules = rules;
     this.#label = label;
     this.#cursor = cursor;
   }
@@ -49,17 +63,19 @@ export class HeldAcks {
   }
 
   /** Throws `TransactionConflict` if the messages are acknowledged, or if a transaction holds one of them. */
-  check(transaction: string, { position, ackSet, batchSize }: HeldAck): void {
+  check(transaction: string, ack: HeldAck): void {
+    const { position, ackSet } = ack;
     const set = ackSet === undefined ? "ackSet is null" : `ackSet with long[] size of ${ackSet.length}`;
-    const kind = ackSet === undefined ? "message" : "batch message";
-    const what = `try to ack ${kind}:${formatPosition(position)} (${set})`;
-    const acked = this.#cursor.ackSetOf(position);
-    const isAcked = ackSet !== undefined && acked !== undefined && overlap(ackSet, acked, batchSize);
-    if ((isAcked && this.#combinesParts) || this.#cursor.isAcknowledged(position))
-      throw this.#conflict(transaction, `${what} already acked before.`);
-    const left = this.#entries.get(position)?.left;
-    const taken = left !== undefined && (ackSet === undefined || overlap(ackSet, left, batchSize));
-    if (taken || isAcked) throw this.#conflict(transaction, `${what} in pending ack status.`);
+    const message = `message:${formatPosition(position)}${this.#rules.printsAckSets ? ` (${set})` : ""}`;
+    if (this.#isAcknowledged(ack)) throw this.#conflict(transaction, `try to ack ${message} already acked before.`);
+    if (!this.#isPending(ack)) return;
+    const kind = ackSet === undefined ? "" : "batch ";
+    throw this.#conflict(transaction, `try to ack ${kind}${message} in pending ack status.`);
+  }
+
+  /** Returns whether a consumer loses an entry because a rejected request has named it. */
+  isStranded({ position, ackSet }: HeldAck): boolean {
+    return this.#rules.strandsRejectedAcks && (ackSet === undefined || isComplete(this.#free(position) ?? []));
   }
 
   /** Holds an acknowledgement. Returns the number of messages in it. */
@@ -95,13 +111,7 @@ export class HeldAcks {
     if (acks === undefined) return undefined;
     this.#transactions.delete(transaction);
     if (this.#cumulative?.transaction === transaction) this.#cumulative = undefined;
-    const taken = new Set(acks.individual);
-    const others = acks.individual.flatMap(({ position }) => {
-      const all = this.#entries.get(position)?.acks ?? [];
-      this.#entries.delete(position);
-      return all.filter((ack) => !taken.has(ack));
-    });
-    for (const ack of others) this.#add(ack);
+    for (const ack of acks.individual) this.#remove(ack);
     return acks;
   }
 
@@ -127,15 +137,48 @@ export class HeldAcks {
     return left !== undefined && (batchIndex === undefined || !isUnacked(left, batchIndex));
   }
 
-  #add(ack: HeldAck): void {
-    const { position, ackSet = [] } = ack;
+  #isAcknowledged(ack: HeldAck): boolean {
+    if (this.#cursor.isAcknowledged(ack.position)) return true;
+    return this.#rules.combinesParts && this.#overlaps(ack, this.#cursor.ackSetOf(ack.position));
+  }
+
+  #isPending(ack: HeldAck): boolean {
+    const entry = this.#entries.get(ack.position);
+    if (entry?.isWhole) return true;
+    const free = this.#free(ack.position);
+    if (ack.ackSet !== undefined) return this.#overlaps(ack, free);
+    // Pulsar keeps its record of a batch after a commit.
+    return this.#rules.missesAckConflicts ? free !== undefined : entry !== undefined;
+  }
+
+  /** Returns the messages of an entry that are neither held nor acknowledged, or undefined for all. */
+  #free(position: Position): AckSet | undefined {
+    return this.unheld(position, this.#cursor.ackSetOf(position));
+  }
+
+  /** Returns whether a part of a batch has a message that is missing from `free`. */
+  #overlaps({ ackSet, batchSize }: HeldAck, free: AckSet | undefined): boolean {
+    if (ackSet === undefined || free === undefined) return false;
+    // Pulsar compares only up to the last word of 64 messages in which one is free.
+    const compared = this.#rules.missesAckConflicts ? Math.min(batchSize, wordsInUse(free) * 64) : batchSize;
+    return overlap(ackSet, free, compared);
+  }
+
+  #add({ position, ackSet }: HeldAck): void {
     const entry = this.#entries.get(position);
     if (entry === undefined) {
-      this.#entries.set(position, { acks: [ack], left: ackSet });
+      this.#entries.set(position, { acks: 1, isWhole: ackSet === undefined, left: ackSet ?? [] });
     } else {
-      entry.acks.push(ack);
-      entry.left = intersection(entry.left, ackSet);
+      entry.acks++;
+      entry.left = intersection(entry.left, ackSet ?? []);
     }
+  }
+
+  /** Frees the messages of an acknowledgement. As in Pulsar, that includes those which another transaction also holds. */
+  #remove({ position, ackSet = [], batchSize }: HeldAck): void {
+    const entry = this.#entries.get(position) as HeldEntry;
+    if (--entry.acks === 0) this.#entries.delete(position);
+    else entry.left = release(entry.left, ackSet, batchSize);
   }
 
   #acksOf(transaction: string): TransactionAcks {

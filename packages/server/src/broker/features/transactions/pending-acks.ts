@@ -9,7 +9,7 @@ import {
   type TransactionAction,
   type TransactionId,
 } from "../../subscription/transaction-id.ts";
-import { HeldAcks } from "./held-acks.ts";
+import { type AckRules, HeldAcks } from "./held-acks.ts";
 import { RecordLog } from "./record-log.ts";
 import type { TopicSubscription } from "./transaction-table.ts";
 
@@ -58,8 +58,7 @@ export interface AcknowledgedSubscription {
 export interface PendingAcksOptions {
   topic: TopicName;
   clock: Clock;
-  /** Whether a batch is acknowledged once all its parts are. */
-  combinesParts: boolean;
+  rules: AckRules;
   /** Opens the log. Returns undefined if it is missing and `create` is false. */
   openLog(create: boolean): Promise<ManagedLedger | undefined>;
   subscription(name: string): AcknowledgedSubscription | undefined;
@@ -117,7 +116,12 @@ export class PendingAcks {
     const log = await this.#opened();
     const { held, target } = this.#openOf(subscription);
     const transaction = formatTransactionId(id);
-    for (const ack of acks) held.check(transaction, ack);
+    try {
+      for (const ack of acks) held.check(transaction, ack);
+    } catch (conflict) {
+      for (const ack of acks) if (held.isStranded(ack)) onHeld(ack.position, ack.batchSize, true);
+      throw conflict;
+    }
     const isFirst = !held.transactions.has(transaction);
     for (const ack of acks) {
       const messages = held.hold(transaction, ack);
@@ -125,7 +129,7 @@ export class PendingAcks {
     }
     if (isFirst) this.#joined(id, subscription);
     await this.#write(log, { subscription, transaction, individual: acks.map(storedAck) });
-    if (!this.#options.combinesParts) await this.#storeUse(subscription, USED);
+    if (!this.#options.rules.combinesParts) await this.#storeUse(subscription, USED);
   }
 
   async #storeUse(subscription: string, value: typeof USED | undefined): Promise<void> {
@@ -245,7 +249,7 @@ export class PendingAcks {
     const found = this.#held.get(subscription);
     const target = this.#options.subscription(subscription);
     if (found !== undefined || target === undefined) return found;
-    const held = new HeldAcks(`[${this.#options.topic}][${subscription}]`, target.cursor, this.#options.combinesParts);
+    const held = new HeldAcks(`[${this.#options.topic}][${subscription}]`, target.cursor, this.#options.rules);
     this.#held.set(subscription, held);
     return held;
   }

@@ -114,10 +114,12 @@ export class TopicTransactions implements TopicFeature, TransactionHooks {
       onJoined,
       onReadable: () => topic.notifyReaders(),
     });
+    const { missesAckConflicts, strandsRejectedAcks, printsAckSets } = profileOf(settings);
+    const combinesParts = batchPartsOf(settings) === "combined";
     this.acks = new PendingAcks({
       topic: topic.name,
       clock,
-      combinesParts: batchPartsOf(settings) === "combined",
+      rules: { missesAckConflicts, strandsRejectedAcks, printsAckSets, combinesParts },
       openLog: async (create) => {
         // The cursor of the messages also shows that the topic has a log of acknowledgements.
         if (create) await this.prepare();
