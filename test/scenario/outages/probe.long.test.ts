@@ -232,6 +232,22 @@ it.each([
   expect([probe.mock.calls, complete.mock.calls.length, stalls()]).toEqual([[], completions, []]);
 });
 
+it("calls no probe of a paused stream while its drain waits for a slow call", async () => {
+  const { t, client, send, subscribe, sleep, done } = await startTimedJobs();
+  const probe = vi.fn(() => false);
+  await send(2);
+  const project = ({ value }) => (value === "0" ? sleep(5000) : failIf(true));
+  messages$(await subscribe())
+    .pipe(acknowledging(project, { concurrency: 2, order: "none", circuitBreaker: { probe } }))
+    .subscribe();
+  await t.time.advance(1000);
+  expect(probe).toHaveBeenCalled();
+  probe.mockClear();
+  const closing = client.close({ drain: true });
+  await t.time.advance(5000);
+  expect([await done(closing), probe.mock.calls]).toEqual([{ drained: true }, []]);
+});
+
 it("resumes a merged stream after a requested wait, although another consumer has closed in it", async () => {
   const { t, send, subscribe, done, stored } = await startTimedJobs();
   const probe = vi.fn().mockRejectedValueOnce(new UnavailableError("429", { retryAfterMs: 5000 }));

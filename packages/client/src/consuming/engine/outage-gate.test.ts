@@ -334,6 +334,19 @@ describe("a probe", () => {
     expect([await fail(BAD), probes]).toEqual([{}, []]);
   });
 
+  it("skips the turns of its outage while only a draining consumer has messages", async () => {
+    const { clock, gate, workers, messageOf, probes, pause } = withProbe();
+    await pause();
+    workers.waiting = [messageOf("a")];
+    workers.isDraining = true;
+    gate.onLeaving();
+    await clock.advance(1000);
+    expect([probes.length, gate.isOn]).toEqual([1, true]);
+    workers.waiting.push({ entry: { owner: { messages: { isDraining: false } } } });
+    await clock.advance(100);
+    expect(probes.length).toBe(2);
+  });
+
   it("takes the turns of its outage, in which no message starts and no failure counts", async () => {
     const { clock, gate, start, fail, probes, answer, pause, reasons } = withProbe();
     const running = [start("b"), start("c")];
@@ -415,10 +428,11 @@ describe("a probe", () => {
   });
 
   it("is called again for the other consumers if one leaves during an outage", async () => {
-    const { clock, gate, probes, pause, reasons } = withProbe();
+    const { workers, messageOf, clock, gate, probes, pause, reasons } = withProbe();
     await pause();
     await clock.advance(6000);
     expect(reasons()).toHaveLength(1);
+    workers.waiting = [messageOf("b")];
     gate.onLeaving();
     await clock.advance(100);
     expect(probes.map(({ signal }) => signal.aborted)).toEqual([false, true, false]);

@@ -324,7 +324,7 @@ export class OutageGate {
   #onTurn(pause: Pause): void {
     // The messages have gone to another consumer, or were skipped, so no call can tell how things are.
     if ((pause.isTurn || this.#state === "left") && !this.#parts.hasWork()) this.#resume();
-    else if (pause.source === "probe") void this.#probe?.ask();
+    else if (pause.source === "probe") this.#probeAgain(pause);
     else {
       this.#nextTurnIn(TURN_MS.max, pause);
       pause.isTurn = true;
@@ -332,6 +332,13 @@ export class OutageGate {
       pause.untried = 0;
       this.#parts.wake();
     }
+  }
+
+  /** Skips the turn if only a draining consumer has messages, because the application may have closed what the probe needs. */
+  #probeAgain(pause: Pause): void {
+    const isEnding = this.#state === "left" && this.#parts.messages().every((message) => statesOf(message).isDraining);
+    if (isEnding) this.#nextTurnIn(TURN_MS.min, pause);
+    else void this.#probe?.ask();
   }
 
   #resume(): void {
