@@ -124,7 +124,23 @@ export const TRANSACTIONS: readonly Case[] = [
     },
   },
   {
-    name: "transaction: a conflict in a batch fails only its own message",
+    name: "transaction: a whole batch does not commit while another transaction holds its first message",
+    async run({ client, topic }) {
+      const t = topic("txn-held-part");
+      const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
+      const producer = await client.createProducer({ topic: t, batchingMaxPublishDelayMs: 500 });
+      for (const batch of [["a", "b"], ["alone"]]) await sendAll(producer, batch);
+      const messages = await take(consumer, 3, { ack: false });
+      const [first, second] = [await client.newTransaction(), await client.newTransaction()];
+      await consumer.acknowledge(messages[0], { transaction: first });
+      await rejects(consumer.acknowledge(messages, { transaction: second }), ["TransactionConflict"], "the batch");
+      await rejects(second.commit(), ["TransactionHasFailedOperation"], "its commit");
+      await first.commit();
+      equal(texts(await take(consumer, 2)).sort(), ["alone", "b"], "the other messages");
+    },
+  },
+  {
+    name: "transaction: a conflict in a batch names the messages that are already acknowledged",
     async run({ client, topic }) {
       const t = topic("txn-batch-conflict");
       const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
@@ -142,7 +158,7 @@ export const TRANSACTIONS: readonly Case[] = [
       const held = [messages[3], messages[65]];
       equal(await failures(first, held), [], "failures in the first transaction");
       const conflicts = held.map((message) => [message.text(), "TransactionConflict"]);
-      equal(await failures(second, messages), conflicts, "failures while the first is open");
+      equal(await failures(second, held), conflicts, "failures while the first is open");
       await second.abort();
       await first.commit();
       const third = await client.newTransaction();

@@ -7,6 +7,9 @@ import { acks, redelivered, start, take, type WithConsumer } from "../testing/co
 import { outcome } from "../testing/fixture.ts";
 import { coordinateTransactions } from "../testing/transaction-fixture.ts";
 
+const ACKNOWLEDGED = { error: ServerError.TransactionConflict, message: "message:1:0 already acked before." };
+const PENDING = { error: ServerError.TransactionConflict, message: "message:1:0 in pending ack status." };
+
 async function coordinated(options: Partial<ConsumerOptions> = {}): Promise<WithConsumer> {
   const f = await start({ acknowledgmentGroupTimeMs: 0, negativeAckRedeliveryDelayMs: 100, ...options });
   coordinateTransactions(f.broker);
@@ -118,23 +121,48 @@ describe("an acknowledgement in a transaction", () => {
   });
 
   it.each([
-    [ServerError.TransactionConflict, [0, 1, 2], ["resolved", "TransactionConflict", "resolved"], 4],
-    [ServerError.TransactionConflict, [1, 4], ["TransactionConflict", "resolved"], 3],
-    [ServerError.TransactionConflict, [1], ["TransactionConflict"], 2],
-    [ServerError.NotAllowedError, [0, 1, 4], Array(3).fill("NotAllowedError"), 1],
-  ])("is repeated alone only after a conflict (%#)", async (error, indexes, outcomes, requests) => {
-    const f = await coordinated({ type: "Shared" });
-    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
-    const messages = await take(f.consumer, 8);
-    f.broker.on(CommandType.ACK, ({ requestId, consumerId, messageId: [{ entryId, ackSet }] }, connection) => {
-      if (entryId !== 0 || (ackSet[0].low & 0b10) !== 0) return false;
-      connection.send({ type: CommandType.ACK_RESPONSE, body: { requestId, consumerId, error, message: "no" } });
-      return true;
-    });
-    const transaction = await f.client.newTransaction();
-    const results = indexes.map((i) => outcome(f.consumer.acknowledge(messages[i], { transaction })));
-    expect([await Promise.all(results), acks(f).length]).toEqual([outcomes, requests]);
-  });
+    [ACKNOWLEDGED, [0, 1, 2], ["resolved", "TransactionConflict", "resolved"], 4],
+    [ACKNOWLEDGED, [1, 4], ["TransactionConflict", "resolved"], 3],
+    [ACKNOWLEDGED, [1], ["TransactionConflict"], 2],
+    [PENDING, [0, 1, 4], ["TransactionConflict", "TransactionConflict", "resolved"], 2],
+    [{ error: ServerError.NotAllowedError, message: "no" }, [0, 1, 4], Array(3).fill("NotAllowedError"), 1],
+  ])(
+    "is repeated alone after a conflict, unless a transaction holds its entry (%#)",
+    async (refusal, indexes, outcomes, requests) => {
+      const f = await coordinated({ type: "Shared" });
+      for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a", "b", "c", "d"] });
+      const messages = await take(f.consumer, 8);
+      f.broker.on(CommandType.ACK, ({ requestId, consumerId, messageId: [{ entryId, ackSet }] }, connection) => {
+        if (entryId !== 0 || (ackSet[0].low & 0b10) !== 0) return false;
+        connection.send({ type: CommandType.ACK_RESPONSE, body: { requestId, consumerId, ...refusal } });
+        return true;
+      });
+      const transaction = await f.client.newTransaction();
+      const results = indexes.map((i) => outcome(f.consumer.acknowledge(messages[i], { transaction })));
+      expect([await Promise.all(results), acks(f).length]).toEqual([outcomes, requests]);
+    },
+  );
+
+  it.each([ACKNOWLEDGED, PENDING])(
+    "never commits after the conflict $message, and loses no message",
+    async (refusal) => {
+      const f = await coordinated({ type: "Shared" });
+      f.broker.deliver({ entryId: 0, texts: ["a", "b", "c"] });
+      const messages = await take(f.consumer, 3);
+      f.broker.on(CommandType.ACK, ({ requestId, consumerId }, connection) => {
+        f.broker.off(CommandType.ACK);
+        connection.send({ type: CommandType.ACK_RESPONSE, body: { requestId, consumerId, ...refusal } });
+        return true;
+      });
+      const transaction = await f.client.newTransaction();
+      const results = messages.map((message) => outcome(f.consumer.acknowledge(message, { transaction })));
+      expect(await Promise.all(results)).toEqual(["TransactionConflict", "TransactionConflict", "resolved"]);
+      expect([await outcome(transaction.commit()), commits(f)]).toEqual(["TransactionHasFailedOperation", 0]);
+      await f.clock.advance(1000);
+      f.broker.deliver({ entryId: 0, texts: ["a", "b", "c"] });
+      expect((await take(f.consumer, 3)).map((message) => message.text())).toEqual(["a", "b", "c"]);
+    },
+  );
 
   it("stays with the first transaction if a second one conflicts with it", async () => {
     const f = await coordinated({ type: "Shared" });

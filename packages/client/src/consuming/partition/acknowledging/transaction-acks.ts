@@ -1,8 +1,8 @@
 import type { MessageIdData } from "@pulsewire/protocol";
-import { toPulsarError } from "../../../errors/errors.ts";
+import { PulsarError, toPulsarError } from "../../../errors/errors.ts";
 import type { TransactionId } from "../../../transactions/transaction-id.ts";
 import { AckSet } from "../entries/ack-set.ts";
-import type { AckPlace } from "../entries/places.ts";
+import { type AckPlace, entryKey } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
 
 /** Keeps a request far below the largest frame. */
@@ -20,6 +20,10 @@ interface Group {
   /** By `ledgerId:entryId`. */
   readonly parts: Map<string, Part>;
   readonly sent: Promise<void>;
+  /** After a conflict, the result for each of its messages. */
+  readonly repeated: Promise<void>[];
+  /** Resolves with whether all of these results are successes. */
+  isOverruled?: Promise<boolean>;
 }
 
 /**
@@ -34,7 +38,7 @@ export class TransactionAcks {
     this.#wire = wire;
   }
 
-  /** Rejects with the broker's error. A `TransactionConflict` always concerns this very message. */
+  /** Rejects with the broker's error. If that says "already acked", it concerns this very message. */
   send(id: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
     const { batchIndex, chunks } = place;
     // A cumulative acknowledgement covers the earlier chunks of a message, so it needs only one id.
@@ -43,15 +47,36 @@ export class TransactionAcks {
       const entries = chunks.map(({ ledgerId, entryId }) => ({ ledgerId, entryId }));
       return this.#wire.acknowledgeIn(id, entries, false);
     }
-    const key = `${place.ledgerId}:${place.entryId}`;
-    const { parts, sent } = this.#groupFor(id, key, place);
-    const part = parts.get(key) ?? { place, indexes: new Set() };
-    parts.set(key, part);
+    const key = entryKey(place);
+    const group = this.#groupFor(id, key, place);
+    const part = group.parts.get(key) ?? { place, indexes: new Set() };
+    group.parts.set(key, part);
     part.indexes.add(batchIndex);
-    return sent.catch((error: unknown) => {
-      if (toPulsarError(error).code !== "TransactionConflict") throw error;
-      return this.#wire.acknowledgeIn(id, [idOf(place, [batchIndex])], false);
-    });
+    return group.sent.catch((error: unknown) => this.#repeat(group, place, error));
+  }
+
+  /**
+   * Sends a message of a request with a conflict again, alone. That shows which message has the conflict. Pulsar would also
+   * never redeliver the other entries of the request on a Shared subscription.
+   */
+  async #repeat(group: Group, place: AckPlace, cause: unknown): Promise<void> {
+    const { code, message } = toPulsarError(cause);
+    if (code !== "TransactionConflict") throw cause;
+    // Pulsar accepts every part of a batch once open transactions hold all of it, so a repetition would prove nothing.
+    const isHeld = message.includes(`:${entryKey(place)} `) && message.includes("in pending ack");
+    const { id, repeated } = group;
+    const alone = isHeld
+      ? Promise.reject(cause)
+      : this.#wire.acknowledgeIn(id, [idOf(place, [place.batchIndex])], false);
+    repeated.push(alone);
+    await alone;
+    // Another message has the conflict, which fails the transaction. If none has, the conflict still counts.
+    group.isOverruled ??= Promise.all(repeated).then(
+      () => true,
+      () => false,
+    );
+    if (await group.isOverruled)
+      throw new PulsarError("TransactionConflict", `transaction ${id} has a conflict with another one`, { cause });
   }
 
   #groupFor(id: TransactionId, key: string, place: AckPlace): Group {
@@ -65,7 +90,7 @@ export class TransactionAcks {
       const ids = [...parts.values()].map((part) => idOf(part.place, part.indexes));
       return this.#wire.acknowledgeIn(id, ids, false);
     });
-    const group: Group = { id, parts, sent };
+    const group: Group = { id, parts, sent, repeated: [] };
     this.#unsent.add(group);
     return group;
   }
