@@ -21,3 +21,9 @@ export function migratedError(topic: string): PulsarError {
   const detail = `${topic} was migrated to another cluster, which has its own transactions; change the serviceUrl to that cluster`;
   return asOutage(new PulsarError("InvalidTxnStatus", detail), { isPermanent: true });
 }
+
+/** Returns the error for a delivery that another consumer can have now. It uses no attempt, because the message has not failed. */
+export function takenBackError(topic: string): PulsarError {
+  const detail = `${topic}: the broker has taken the message back; abort the transaction, and receive the message again`;
+  return asOutage(new PulsarError("TransactionConflict", detail));
+}

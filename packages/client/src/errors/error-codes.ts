@@ -297,7 +297,7 @@ export type ServerErrorName =
    */
   | "TopicTerminatedError"
   /**
-   * Another transaction has acknowledged the same message.
+   * Another transaction has acknowledged the same message, or the broker has taken the message back.
    * @retry no
    * @remedy Abort this transaction. The message returns unless the other one commits.
    */

@@ -66,6 +66,7 @@ export class MessageId {
   readonly #topic: string | undefined;
   readonly #chunks: readonly ChunkPlace[] | undefined;
   #life: number | undefined;
+  #generation: number | undefined;
   #fingerprint: number | undefined;
   #isDuplicate = false;
 
@@ -138,6 +139,16 @@ export class MessageId {
   /** @internal */
   set life(life: number) {
     this.#life = life;
+  }
+
+  /** @internal Tells a consumer whether the broker has taken the message back since. */
+  get generation(): number | undefined {
+    return this.#generation;
+  }
+
+  /** @internal */
+  set generation(generation: number) {
+    this.#generation = generation;
   }
 
   /** Creates an id from its parts. Throws `InvalidConfigurationError` for numbers that no message can have. */

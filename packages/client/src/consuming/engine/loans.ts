@@ -62,6 +62,8 @@ export class Loans {
   readonly failuresMax: number;
   /** The memory of the messages that wait outside the receiver queue. */
   heldBytes = 0;
+  /** The first generation since the broker has last taken all messages back, so that another consumer could get them. */
+  lentFrom = 0;
   readonly #firstLife: number;
 
   /** `onDue` is called with the messages whose timers have expired. */
@@ -163,6 +165,15 @@ export class Loans {
   /** Returns whether the broker has taken back a delivery, or the latest one of a loan. */
   isStale({ generation }: { readonly generation: number | undefined }): boolean {
     return generation === undefined || (this.comesAgain && generation !== this.partition.generation);
+  }
+
+  /** Returns whether the broker has taken a delivery back, so that another consumer can have its message. */
+  mayHaveMoved(target: AckPlace): boolean {
+    if (!this.comesAgain) return false;
+    if ((target.generation ?? this.lentFrom) < this.lentFrom) return true;
+    // A Shared or Key_Shared broker also takes single entries back, until it delivers them to this consumer again.
+    const loan = this.isShared ? (this.find(target) ?? (target as Partial<ReceivedMessage>).note) : undefined;
+    return loan instanceof Loan && loan.generation === undefined;
   }
 
   /** Ends the loan of a message that the application settles later. An ack timeout still ends the wait for that. */

@@ -1,6 +1,6 @@
 import type { UnsettledMessage } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
-import { migratedError } from "../../coordinators/transaction-checks.ts";
+import { migratedError, takenBackError } from "../../coordinators/transaction-checks.ts";
 import { switchedError } from "../../errors/errors.ts";
 import type { ReconsumeOptions } from "../options/reconsume-options.ts";
 import { type AckPlace, compareEntries, comparePlaces, placeOf } from "../partition/entries/places.ts";
@@ -136,6 +136,7 @@ export class MessageStates implements MessageSink {
 
   onRedelivering(): void {
     const loans = this.#loans;
+    if (loans.isShared) loans.lentFrom = this.partition.generation;
     this.watch.reset();
     loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
     for (const loan of loans.table.all()) {
@@ -160,6 +161,7 @@ export class MessageStates implements MessageSink {
     history.forgetAcknowledged();
     if (!comesAgain) return;
     partition.skipped(partition.dropReceived());
+    this.#loans.lentFrom = partition.generation;
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
     const isOrdered = this.#holdsBack && this.#processor?.orderedByKey === true;
     if (isWorking && isOrdered && partition.acks.dropAfterLoss(isOrderly)) {
@@ -290,9 +292,9 @@ export class MessageStates implements MessageSink {
     return !loans.timesOut && !loans.isStale(message.entry) && loans.table.isUnsettled(message);
   }
 
-  /** Returns whether a Shared or Key_Shared broker has taken a delivery back, so that another consumer can have it. */
-  mayHaveMoved({ entry }: ReceivedMessage): boolean {
-    return this.#loans.isShared && this.#loans.isStale(entry);
+  /** See `Loans`. */
+  mayHaveMoved(message: ReceivedMessage): boolean {
+    return this.#loans.mayHaveMoved(message);
   }
 
   /** Lets a claimed or reserved message wait behind a failed or slow one, without taking the place of other keys' messages. */
@@ -425,6 +427,10 @@ export class MessageStates implements MessageSink {
   ): Promise<void> {
     if (this.#loans.isOfOldCluster(target))
       return transaction.fail(this.partition.isMigrated ? migratedError(this.partition.topic) : switchedError());
+    if (this.#loans.mayHaveMoved(target)) {
+      if (this.#loans.find(target)?.attempt === undefined) this.#loans.settle(target);
+      return transaction.fail(takenBackError(this.partition.topic));
+    }
     const place = this.partition.delivered.complete(target);
     const pending: Pending = { transaction, cumulative, rewinds: cumulative, cause };
     this.partition.redelivery.followsAborts = true;

@@ -1,4 +1,5 @@
 import type { CoordinatedTransaction, TransactionOutcome } from "../../coordinators/coordinated-transaction.ts";
+import { takenBackError } from "../../coordinators/transaction-checks.ts";
 import { toPulsarError } from "../../errors/errors.ts";
 import { type AckPlace, comparePlaces } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
@@ -21,10 +22,16 @@ export class TransactionMembers {
     const { acknowledger, delivered, topic, options } = this.#loans.partition;
     const { transaction, cumulative, rewinds } = pending;
     const place = delivered.complete(target);
+    const { lentFrom } = this.#loans;
     const loan = this.#join(target instanceof ReceivedMessage ? target : place, pending);
     try {
       await transaction.acknowledge(topic, options.subscription, async () => {
         await acknowledger.acknowledgeIn(transaction.id, place, cumulative);
+        // Another consumer can have got the message before the broker had this acknowledgement, and Pulsar may accept both.
+        if (this.#loans.lentFrom !== lentFrom) {
+          if (loan !== undefined) loan.detail ??= { isFinal: false, isOutage: true, reason: undefined };
+          throw takenBackError(topic);
+        }
         if (cumulative) this.#coveredBy(transaction, place);
         else this.#loans.settle(place);
       });

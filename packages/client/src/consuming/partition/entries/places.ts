@@ -10,6 +10,8 @@ export interface EntryPlace extends ChunkPlace {
 export interface AckPlace extends EntryPlace {
   /** The `life` of the partition that has delivered the message, if that is known. */
   readonly life?: number | undefined;
+  /** The partition's `generation` at that delivery, if that is known. */
+  readonly generation?: number | undefined;
   /** -1 for a message without a batch. */
   readonly batchIndex: number;
   readonly batchSize: number;

@@ -230,6 +230,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
       const { ledgerId, entryId, partition, batchSize, topic, chunks } = this.entry;
       this.#messageId = new MessageId(ledgerId, entryId, partition, this.batchIndex, batchSize, topic, chunks);
       this.#messageId.life = this.life;
+      this.#messageId.generation = this.generation;
       this.entry.fingerprint ??= fingerprintOf(this.entry.metadata);
       this.#messageId.fingerprint = this.entry.fingerprint;
     }
@@ -238,6 +239,10 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
 
   get life(): number {
     return this.entry.life;
+  }
+
+  get generation(): number {
+    return this.entry.generation;
   }
 
   get ledgerId(): number {
