@@ -180,6 +180,36 @@ describe("an acknowledgement in a transaction", () => {
     expect([redelivered(f), await f.drain()]).toEqual([[], []]);
   });
 
+  it("has a conflict after a Shared broker has taken its entry back, until that comes again", async () => {
+    const f = await coordinated({ type: "Shared", ackTimeoutMs: 1000 });
+    f.broker.deliver({ entryId: 3, texts: ["a"] });
+    const message = await f.consumer.receive();
+    const acknowledge = async () =>
+      outcome(f.consumer.acknowledge(message, { transaction: await f.client.newTransaction() }));
+    await f.clock.advance(1500);
+    expect([redelivered(f), await acknowledge(), acks(f)]).toEqual([[[3]], "TransactionConflict", []]);
+    f.broker.deliver({ entryId: 3, texts: ["a"] });
+    await f.settle();
+    expect([await acknowledge(), acks(f), await f.drain()]).toEqual(["resolved", [["individual", "3"]], []]);
+  });
+
+  it.each([
+    [false, []],
+    [true, ["0", "1/2"]],
+  ])("is repeated without its transaction only after a reconnection: %s", async (reconnects, repeated) => {
+    const f = await coordinated({ type: "Shared" });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    f.broker.deliver({ entryId: 1, texts: ["b", "c"] });
+    const messages = await take(f.consumer, 2);
+    const transaction = await f.client.newTransaction();
+    await f.consumer.acknowledge(messages, { transaction });
+    if (reconnects) f.broker.connection.drop();
+    await f.clock.advance(1000);
+    await transaction.commit();
+    await f.settle();
+    expect(acks(f).flatMap(([, ...ids]) => ids)).toEqual(["0", "1/2", ...repeated]);
+  });
+
   it("leaves the decision to the broker if the commit has no known result", async () => {
     const f = await coordinated({ type: "Shared" });
     f.broker.deliver({ entryId: 3, texts: ["a"] });

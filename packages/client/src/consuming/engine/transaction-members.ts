@@ -58,8 +58,9 @@ export class TransactionMembers {
     const loan = found ?? loans.open(target, "application");
     if (found === undefined && target instanceof ReceivedMessage) loan.generation = target.entry.generation;
     if (!this.#members.has(transaction) && transaction.state === "OPEN") {
+      const { lentFrom } = loans;
       this.#members.set(transaction, []);
-      transaction.onEnd((outcome) => this.#onEnd(transaction, outcome));
+      transaction.onEnd((outcome) => this.#onEnd(transaction, outcome, lentFrom));
     }
     this.#members.get(transaction)?.push(loan);
     loans.unqueue(loan);
@@ -84,7 +85,9 @@ export class TransactionMembers {
     this.#loans.parts.onSettled();
   }
 
-  #onEnd(transaction: CoordinatedTransaction, outcome: TransactionOutcome): void {
+  /** `lentFrom` is that of the transaction's first acknowledgement. */
+  #onEnd(transaction: CoordinatedTransaction, outcome: TransactionOutcome, lentFrom: number): void {
+    const { acknowledger } = this.#loans.partition;
     const due: Loan[] = [];
     for (const loan of this.#members.get(transaction)?.splice(0) ?? []) {
       const { stage, pending, place } = loan;
@@ -93,7 +96,9 @@ export class TransactionMembers {
         due.push(...this.#undo(loan, pending, outcome));
         continue;
       }
-      this.#loans.partition.acknowledger.onCommitted(place, pending.cumulative);
+      // When Pulsar loads a topic, it forgets all acknowledgements of a request if one of their messages has expired.
+      if (!pending.cumulative && lentFrom !== this.#loans.lentFrom) acknowledger.repeat(place);
+      else acknowledger.onCommitted(place, pending.cumulative);
       if (pending.cumulative) this.#loans.acknowledgedUpTo(place);
       else this.#loans.acknowledged(place, loan);
     }
