@@ -4,4 +4,5 @@ import { describe } from "vitest";
 describe("reused values", async () => void (await import("./producing/reused-values.test.ts")));
 describe("kept inputs", async () => void (await import("./validators/kept-inputs.test.ts")));
 describe("the results of handlers", async () => void (await import("./client-api/handler-results.test.ts")));
+describe("rewinds", async () => void (await import("./consuming/rewinds.test.ts")));
 describe("the order of keys", async () => void (await import("./consuming/key-order.test.ts")));

@@ -35,6 +35,10 @@ export class DeliveryHistory {
     this.#acknowledged.set(placeKey(place), true);
   }
 
+  forgetAcknowledgement(place: AckPlace): void {
+    this.#acknowledged?.delete(placeKey(place));
+  }
+
   isAcknowledged(place: AckPlace): boolean {
     return this.#acknowledged?.get(placeKey(place)) === true;
   }

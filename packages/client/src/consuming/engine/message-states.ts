@@ -14,6 +14,7 @@ import { DeliveryHistory } from "./delivery-history.ts";
 import { FailedMessages, REASONS } from "./failed-messages.ts";
 import { type FailureCause, Loan, type Pending, type Processor } from "./loan.ts";
 import { Loans, type MessageParts } from "./loans.ts";
+import { OldCalls } from "./old-calls.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
 import { TransactionMembers } from "./transaction-members.ts";
 import type { Engine, Reservation } from "./way-in.ts";
@@ -48,12 +49,11 @@ export class MessageStates implements MessageSink {
   readonly #parts: MessageParts;
   readonly #loans: Loans;
   readonly #transactions: TransactionMembers;
+  readonly #oldCalls: OldCalls;
   /** The unacknowledged messages of a non-durable subscription by their ids, because a retry needs the payload. */
   readonly #byId: WeakMap<AckPlace, ReceivedMessage> | undefined;
   /** The first generation since the latest seek or migration. */
   #validFrom = 0;
-  /** The first generation whose messages can be acknowledged. See `onLost`. */
-  #acknowledgesFrom = 0;
   /** The processor of the latest attempt. */
   #processor: Processor | undefined;
   /** Whether a processor has kept the order of a key or awaited a delay. */
@@ -73,6 +73,7 @@ export class MessageStates implements MessageSink {
     this.watch = new SubscriptionWatch(this.#loans);
     this.failures = new FailedMessages(this.#loans, this.watch);
     this.#transactions = new TransactionMembers(this.#loans, this.failures);
+    this.#oldCalls = new OldCalls(this.#loans);
   }
 
   get unsettled(): number {
@@ -108,6 +109,7 @@ export class MessageStates implements MessageSink {
     const first = messages[0] as ReceivedMessage;
     if (loans.isDraining) return;
     this.watch.onDelivered();
+    this.#oldCalls.onDelivered(messages);
     const isRepeated = loans.canRedeliver && loans.history.onEntry(first);
     // The broker delays messages only on Shared and Key_Shared subscriptions, and Pulsar 2.10 none of a transaction.
     const mayBeEarly = !loans.isShared || first.entry.metadata.txnidLeastBits !== undefined;
@@ -146,16 +148,7 @@ export class MessageStates implements MessageSink {
     }
   }
 
-  /**
-   * The broker may lack the latest acknowledgements. Later ones would then break the order of a key:
-   *
-   * 1. The acknowledgement of v1 is lost with the connection, while the handler processes v2.
-   * 2. The client acknowledges v2 on the next connection.
-   * 3. The broker redelivers only v1, which overwrites v2.
-   *
-   * So a consumer that orders by key lets the broker redeliver v2 too.
-   */
-  onLost(isOrderly: boolean): void {
+  onLost(what: "activeRole" | "attachment" | "connection"): void {
     const { partition, history, table, comesAgain } = this.#loans;
     this.#parts.changes.notify();
     history.forgetAcknowledged();
@@ -164,9 +157,9 @@ export class MessageStates implements MessageSink {
     this.#loans.lentFrom = partition.generation;
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
     const isOrdered = this.#holdsBack && this.#processor?.orderedByKey === true;
-    if (isWorking && isOrdered && partition.acks.dropAfterLoss(isOrderly)) {
-      this.#acknowledgesFrom = partition.generation;
-    }
+    if (!isWorking || !isOrdered) return;
+    if (what === "activeRole") this.#oldCalls.onInactive();
+    else this.#oldCalls.onDetached(what === "attachment");
   }
 
   onMoved(): void {
@@ -175,6 +168,7 @@ export class MessageStates implements MessageSink {
     loans.table.settleUpTo();
     for (const loan of loans.table.all()) if (!loan.isOver) loans.enter(loan, "released");
     this.#passedUpTo = undefined;
+    this.#oldCalls.onMoved();
     loans.history = new DeliveryHistory();
     this.failures.overdue.clear();
     this.#parts.onSettled();
@@ -396,13 +390,26 @@ export class MessageStates implements MessageSink {
     const loans = this.#loans;
     if (loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
     this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
+    return this.#withhold(target) ?? loans.acknowledge(target);
+  }
+
+  /** Returns the result of an acknowledgement that must not be sent, or else `undefined`. See `OldCalls`. */
+  #withhold(target: AckPlace): Promise<void> | undefined {
+    const loans = this.#loans;
     const running = target instanceof ReceivedMessage ? undefined : loans.table.get(target);
     const delivery = running?.isInProgress ? running.place : target;
-    const isVoid = delivery instanceof ReceivedMessage && delivery.entry.generation < this.#acknowledgesFrom;
-    if (!isVoid) return loans.acknowledge(target);
-    // Without a timer, `finish` repeats the message or leaves it to the broker.
-    this.pauseTimeout(delivery, true);
-    loans.settle(delivery);
+    if (!(delivery instanceof ReceivedMessage)) return undefined;
+    const verdict = this.#oldCalls.verdictOn(delivery);
+    if (verdict === undefined) return undefined;
+    if (verdict === "waits") {
+      // The history acknowledges the next delivery of the message without a call.
+      this.partition.observer.acknowledged(delivery, false);
+      loans.acknowledged(delivery, loans.find(delivery));
+    } else {
+      // Without a timer, `finish` repeats the message or leaves it to the broker.
+      this.pauseTimeout(delivery, true);
+      loans.settle(delivery);
+    }
     return this.partition.acks.drop();
   }
 
@@ -410,6 +417,8 @@ export class MessageStates implements MessageSink {
     if (this.#loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
     const { acknowledger, delivered, options } = this.partition;
     if (options.isReader) return this.partition.acknowledgeRead(target);
+    const withheld = this.#withhold(target);
+    if (withheld !== undefined) return withheld;
     const place = delivered.complete(target);
     const covered = this.#coveredOneByOne(place);
     if (covered !== undefined) return Promise.all(covered.map((one) => this.acknowledge(one))).then(() => undefined);

@@ -408,7 +408,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
 
   onActiveChange(active: boolean): void {
     this.active = active;
-    if (!active) this.messages.onLost?.(true);
+    if (!active) this.messages.onLost?.("activeRole");
     this.#scope.sink.onActiveChange(this, active);
   }
 
@@ -423,7 +423,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     this.active = false;
     if (this.#state.kind !== "live") return;
     this.acks.onLost(isOrderly);
-    this.messages.onLost?.(isOrderly);
+    this.messages.onLost?.(isOrderly ? "attachment" : "connection");
     // Another topic of the same name could answer an entry's request for its schema.
     if (this.#gaps !== undefined) this.#intake.opener.clear();
     if (this.#seeker.onDetached(detachment)) return;
@@ -495,7 +495,7 @@ export class PartitionConsumer implements ConsumerHandler, PartitionControl {
     if (connection === undefined) return;
     const detail = `${this.topic}: ${reason}`;
     this.#wire.detach();
-    this.messages.onLost?.(true);
+    this.messages.onLost?.("attachment");
     // Close the broker's consumer first, so that no more commands arrive for this attachment.
     await this.#wire.close(connection);
     this.#attachment.detached({ error: connectionLost(detail) }, atOnce);

@@ -34,8 +34,8 @@ export interface MessageSink {
   queued(): Generator<ReceivedMessage>;
   /** Records a message that leaves the receiver queue for the application. */
   taken(message: ReceivedMessage): void;
-  /** Called when the consumer is detached or inactive. `isOrderly` tells whether its connection is still open. */
-  onLost?(isOrderly: boolean): void;
+  /** Called when the consumer is inactive, or detached with or without its connection. */
+  onLost?(what: "activeRole" | "attachment" | "connection"): void;
   /** Called before the broker delivers all unacknowledged messages again. */
   onRedelivering?(): void;
   /** Called when all earlier messages have lost their meaning, after a seek or a migration. */

@@ -1,0 +1,87 @@
+import { comparePlaces } from "../partition/entries/places.ts";
+import { ReceivedMessage } from "../partition/entries/received-message.ts";
+import { laneKeyOf } from "../subscription/letters/returned-letter.ts";
+import type { Loans } from "./loans.ts";
+
+/**
+ * Decides about the acknowledgements of calls that have outlived their attachment, for a consumer that keeps the order of keys.
+ * Such an acknowledgement can leave a key with an old value:
+ *
+ * 1. The handler has finished v1, and processes v2.
+ * 2. The acknowledgement of v1 is lost with the connection, or an operator rewinds the subscription.
+ * 3. The client acknowledges v2 in the next attachment.
+ * 4. The broker redelivers only v1, which overwrites v2.
+ *
+ * If acknowledgements may have been lost, the broker has to redeliver v2 too. Otherwise, a rewind looks like an unload,
+ * until the key's next delivery: an unload repeats v2, and a rewind starts earlier.
+ */
+export class OldCalls {
+  readonly #loans: Loans;
+  /** The first generation whose messages can be acknowledged. */
+  #acknowledgesFrom = 0;
+  /** The messages that wait for the next delivery of their key, by key. */
+  readonly #undecided = new Map<string, ReceivedMessage[]>();
+  /** The messages whose keys have started again at an earlier one. */
+  readonly #rewound = new WeakSet<ReceivedMessage>();
+
+  constructor(loans: Loans) {
+    this.#loans = loans;
+  }
+
+  /** Called when another consumer has become the active one. That is no rewind, which would end the attachment. */
+  onInactive(): void {
+    if (this.#loans.partition.acks.dropAfterLoss(true)) this.#dropAll();
+  }
+
+  /** Called when the attachment has ended. */
+  onDetached(isOrderly: boolean): void {
+    const { partition, table } = this.#loans;
+    this.#undecided.clear();
+    // An unsent acknowledgement has no key that could decide about it.
+    if (partition.acks.dropAfterLoss(isOrderly && !partition.acks.pending)) {
+      this.#dropAll();
+      return;
+    }
+    for (const { attempt, place } of table.all()) {
+      if (attempt === undefined || !(place instanceof ReceivedMessage)) continue;
+      const key = laneKeyOf(place);
+      if (key === undefined) continue;
+      if (!this.#undecided.has(key)) this.#undecided.set(key, []);
+      this.#undecided.get(key)?.push(place);
+    }
+  }
+
+  /** Called after a seek of this consumer, which needs no further proof of a rewind. */
+  onMoved(): void {
+    for (const messages of this.#undecided.values()) this.#onRewound(messages);
+    this.#undecided.clear();
+  }
+
+  onDelivered(messages: readonly ReceivedMessage[]): void {
+    for (const message of messages) {
+      if (this.#undecided.size === 0) return;
+      const key = laneKeyOf(message) as string;
+      const waiting = this.#undecided.get(key);
+      this.#undecided.delete(key);
+      if (waiting?.every((one) => comparePlaces(message, one) < 0) === true) this.#onRewound(waiting);
+    }
+  }
+
+  /** Returns what happens to the acknowledgement of a delivery. `undefined` means that it is sent. */
+  verdictOn(delivery: ReceivedMessage): "dropped" | "waits" | undefined {
+    if (delivery.generation >= this.#loans.lentFrom) return undefined;
+    if (delivery.generation < this.#acknowledgesFrom || this.#rewound.has(delivery)) return "dropped";
+    return this.#undecided.get(laneKeyOf(delivery) as string)?.includes(delivery) === true ? "waits" : undefined;
+  }
+
+  #dropAll(): void {
+    this.#acknowledgesFrom = this.#loans.partition.generation;
+  }
+
+  #onRewound(messages: readonly ReceivedMessage[]): void {
+    for (const message of messages) {
+      this.#rewound.add(message);
+      this.#loans.history.forgetAcknowledgement(message);
+    }
+  }
+}
