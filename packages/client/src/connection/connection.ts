@@ -60,6 +60,8 @@ type State =
  * and consumers. When the connection ends, it notifies all of them once.
  */
 export class Connection implements FrameSink {
+  /** When a producer last got a receipt here, and the `writtenBytes` after its entry. */
+  readonly lastReceipt: { atMs: number; position: number } = { atMs: Number.NEGATIVE_INFINITY, position: 0 };
   /** `host:port` of the broker, for messages. */
   readonly remote: string;
   readonly #channel: Channel;

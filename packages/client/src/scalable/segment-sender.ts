@@ -186,8 +186,7 @@ export class SegmentSender {
     const own = { topic, partition, name, stats, timer, access, bucketSplits, findStored };
     // Brokers distribute a segment by its buckets, so a batch can mix the keys of one. A regular topic has no buckets.
     const batchingType = options.batchingType ?? (isSegment(topic) ? "Default" : undefined);
-    // Let the messages wait for room, because they have already been accepted.
-    return new PartitionProducer(context, { ...options, batchingType, blockIfQueueFull: true }, own);
+    return new PartitionProducer(context, { ...options, batchingType }, { ...own, waitsForRoom: true });
   }
 
   #onOpenFailed(error: PulsarError): void {

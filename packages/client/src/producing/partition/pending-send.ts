@@ -25,6 +25,10 @@ export class PendingSend {
   state: "preparing" | "ready" | "dropped" = "preparing";
   /** The start of the time limit of its first message. */
   sinceMs = 0;
+  /** Set while the entry has room in the window, which it takes when it is written to the current connection. */
+  writtenMs: number | undefined;
+  /** The `writtenBytes` of the connection after the entry's latest frame. */
+  position = 0;
   sequenceId = 0;
   highestSequenceId = 0;
   count = 0;

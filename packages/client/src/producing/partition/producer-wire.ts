@@ -84,11 +84,16 @@ export class ProducerWire {
     if (send.highestSequenceId > this.highestWritten) this.highestWritten = send.highestSequenceId;
     if (send.chunks === undefined) {
       this.frame(send);
-      this.#connection?.write(send.head, send.body.length > 0 ? send.body : undefined);
-    } else for (const chunk of send.chunks.begin()) this.writeChunk(chunk);
+      this.#write(send, send.head, send.body.length > 0 ? send.body : undefined);
+    } else for (const chunk of send.chunks.begin()) this.writeChunk(chunk, send);
   }
 
-  writeChunk({ head, body }: Frame): void {
+  writeChunk({ head, body }: Frame, send: PendingSend): void {
+    this.#write(send, head, body);
+  }
+
+  #write(send: PendingSend, head: Uint8Array, body: Uint8Array | undefined): void {
     this.#connection?.write(head, body);
+    send.position = this.#connection?.writtenBytes ?? 0;
   }
 }

@@ -26,7 +26,7 @@ function start() {
     onSettled: (send, error) => settled.push([send.sequenceId, error === undefined]),
     rejectPending: (error) => queue.rejectAll(error),
   };
-  const queue = new SendQueue({ pace: new FailurePace(clock), topic: "t", sendTimeoutMs: 1000, wire }, owner);
+  const queue = new SendQueue({ clock, pace: new FailurePace(clock), topic: "t", sendTimeoutMs: 1000, wire }, owner);
   queue.connect();
   let index = 0;
   function add(sequenceId, fields = {}) {

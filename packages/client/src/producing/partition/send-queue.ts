@@ -1,5 +1,5 @@
 import type { CommandSendReceipt } from "@pulsewire/protocol";
-import { type Deferred, deferred, Ring } from "@pulsewire/runtime";
+import { type Clock, type Deferred, deferred, Ring } from "@pulsewire/runtime";
 import { isPulsar2 } from "../../connection/broker-abilities.ts";
 import { timedOut } from "../../connection/disconnection.ts";
 import type { FailurePace } from "../../context/failure-pace.ts";
@@ -11,6 +11,7 @@ import { LateAnswers } from "./late-answers.ts";
 import type { OwnSchema } from "./message-schemas.ts";
 import type { PendingSend } from "./pending-send.ts";
 import type { ProducerWire } from "./producer-wire.ts";
+import { SendWindow } from "./send-window.ts";
 
 /** The places of entries by the sequence ids of their messages. */
 export type StoredEntries = ReadonlyMap<number, { readonly ledgerId: number; readonly entryId: number }>;
@@ -40,6 +41,7 @@ interface Barrier {
 }
 
 export interface SendQueueOptions {
+  readonly clock: Clock;
   readonly pace: FailurePace;
   readonly topic: string;
   readonly sendTimeoutMs: number;
@@ -48,7 +50,7 @@ export interface SendQueueOptions {
 
 /**
  * The entries of one producer, in order, from their creation until they are stored. Each entry is sent once per
- * connection. Receipts settle the oldest entries first.
+ * connection, when the window has room for it. Receipts settle the oldest entries first.
  */
 export class SendQueue {
   readonly #options: SendQueueOptions;
@@ -58,7 +60,10 @@ export class SendQueue {
   /** Number of entries, counted from the oldest, that have been sent on the current connection or dropped. */
   #written = 0;
   readonly #lateAnswers = new LateAnswers();
+  readonly #window = new SendWindow();
   #connected = false;
+  /** When a receipt last showed progress. */
+  #receiptMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: SendQueueOptions, owner: SendQueueOwner) {
     this.#options = options;
@@ -71,6 +76,7 @@ export class SendQueue {
 
   /** Starts to send all entries again, in order, on a new connection. */
   connect(): void {
+    for (const send of this.#sends) this.#leaveWindow(send);
     this.#written = 0;
     this.#lateAnswers.reset();
     this.#connected = true;
@@ -146,9 +152,15 @@ export class SendQueue {
         this.#owner.onSchemaMissing(send, schema);
         return;
       }
+      if (send.state === "ready" && !this.#window.take(send)) return;
       this.#written++;
-      if (send.state === "ready") this.#options.wire.write(send);
+      if (send.state === "ready") this.#write(send);
     }
+  }
+
+  #write(send: PendingSend): void {
+    send.writtenMs = this.#options.clock.monotonicMs();
+    this.#options.wire.write(send);
   }
 
   /** Settles the oldest entry, or counts a late answer. */
@@ -156,7 +168,10 @@ export class SendQueue {
     this.#trim();
     const sequenceId = Number(receipt.sequenceId);
     const send = this.#inFlight((s) => s.sequenceId === sequenceId);
+    const nowMs = this.#options.clock.monotonicMs();
     if (send === undefined) {
+      this.#receiptMs = nowMs;
+      this.#window.shrink();
       this.#onLateAnswer();
       return;
     }
@@ -165,6 +180,8 @@ export class SendQueue {
       return;
     }
     this.#lateAnswers.onReceiptOf(send);
+    // Chunks can start again on each new connection, so their repetitions could keep a message from ever timing out.
+    if (!send.inLimbo || !send.chunks?.lastWaits) this.#onProgress(send, nowMs);
     const { ledgerId = -1, entryId = -1 } = receipt.messageId ?? {};
     if (send.chunks !== undefined) {
       if (ledgerId < 0 && this.#dropsChunks(send.chunks)) {
@@ -172,13 +189,33 @@ export class SendQueue {
         return;
       }
       const last = send.chunks.onStored({ ledgerId, entryId });
-      if (last !== undefined) this.#options.wire.writeChunk(last);
+      if (last !== undefined) this.#options.wire.writeChunk(last, send);
     }
     if (send.chunks?.stored !== false) {
+      this.#window.onReceipt(send, nowMs - (send.writtenMs ?? nowMs));
       this.#shift();
       this.#resolve(send, receipt);
     }
     this.pump();
+  }
+
+  #onProgress({ position }: PendingSend, nowMs: number): void {
+    this.#receiptMs = nowMs;
+    const lastReceipt = this.#options.wire.connection?.lastReceipt;
+    if (lastReceipt === undefined) return;
+    lastReceipt.atMs = nowMs;
+    lastReceipt.position = position;
+  }
+
+  /**
+   * When the broker last made progress toward the oldest entry, or `-Infinity`. A throttled broker stops reading the whole
+   * connection, so the receipts of other producers count while their entries were written earlier.
+   */
+  get progressMs(): number {
+    const oldest = this.#connected ? this.#inFlight(() => true) : undefined;
+    const other = this.#options.wire.connection?.lastReceipt;
+    const isBehind = oldest && other && other.position < oldest.position;
+    return isBehind ? Math.max(other.atMs, this.#receiptMs) : this.#receiptMs;
   }
 
   /**
@@ -272,8 +309,15 @@ export class SendQueue {
 
   #shift(): PendingSend | undefined {
     const send = this.#sends.shift();
-    if (send !== undefined && this.#written > 0) this.#written--;
+    if (send === undefined) return undefined;
+    if (this.#written > 0) this.#written--;
+    this.#leaveWindow(send);
     return send;
+  }
+
+  #leaveWindow(send: PendingSend): void {
+    if (send.writtenMs !== undefined) this.#window.release(send);
+    send.writtenMs = undefined;
   }
 
   #trim(): void {
