@@ -88,6 +88,7 @@ declare class PulsarError extends Error {
     readonly code: PulsarErrorCode;
     readonly serverError: ServerErrorName | undefined;
     readonly retryable: boolean;
+    readonly notStored?: true | undefined;
     constructor(code: PulsarErrorCode, detail: string, options?: PulsarErrorOptions);
 }
 declare class InvalidConfigurationError extends PulsarError {

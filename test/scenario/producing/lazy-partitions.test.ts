@@ -56,7 +56,7 @@ describe("a lazily started partition, while it opens,", () => {
     const { t, producer, opening, done, stored } = await withLazyPartition(options, { memoryLimitBytes: 1 });
     const sent = producer.send("a").catch((error) => error);
     await t.time.advance(500);
-    expect(await sent).toMatchObject({ code: "Timeout", message: expect.stringContaining("were not sent") });
+    expect(await sent).toMatchObject({ code: "Timeout", notStored: true });
     opening.release();
     await done(producer.send("b"));
     expect(await stored()).toEqual(["b"]);

@@ -32,7 +32,7 @@ describe("without a connection", () => {
       code: "Timeout",
       cause: EXPIRED,
       message:
-        "Timeout: the broker did not confirm messages to persistent://public/default/t within 5000 ms; there is no connection: AuthenticationError: the token has expired",
+        "Timeout: the broker did not confirm messages to persistent://public/default/t within 5000 ms; there is no connection: AuthenticationError: the token has expired; this message was not stored",
     });
   });
 

@@ -1,5 +1,6 @@
 import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
+import { mayBeStored } from "../errors/not-stored.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import type { PendingSends } from "./pending-sends.ts";
 
@@ -75,7 +76,7 @@ export class UnsettledMessages {
     while (this.#flushes[0]?.group.count === 0) {
       const { done, error } = this.#flushes.shift() as Flush;
       if (error === undefined) done.resolve();
-      else done.reject(error);
+      else done.reject(mayBeStored(error));
     }
   }
 

@@ -15,6 +15,7 @@ import {
   switchedError,
   toPulsarError,
 } from "../errors/errors.ts";
+import { mayBeStored, notStored } from "../errors/not-stored.ts";
 import { outageOf } from "../errors/outage.ts";
 import { checkOptions, duration } from "../options/check-options.ts";
 import { checkIgnored, rejectIgnored } from "../options/ignored-argument.ts";
@@ -202,7 +203,7 @@ export class CoordinatedTransaction implements Transaction {
 
   /** Registers the topic of a message with the coordinator. `send` is called at once, and has to wait for `joined`. */
   produce<T>(topic: string, send: (joined: Promise<void>) => Promise<T>): Promise<T> {
-    return this.#take(() => send(this.join(topic)), this.#later > 0);
+    return this.#take(() => send(this.join(topic)), this.#later > 0, notStored);
   }
 
   /**
@@ -217,6 +218,7 @@ export class CoordinatedTransaction implements Transaction {
         return sent.finally(() => this.#later--);
       },
       mayBeAccepted && this.#later > 0,
+      notStored,
     );
   }
 
@@ -275,12 +277,13 @@ export class CoordinatedTransaction implements Transaction {
     while (this.#pending.size > 0);
   }
 
-  #take<T>(start: () => Promise<T>, isAwaited: boolean): Promise<T> {
+  /** @param refusalOf Adapts the error for an operation that does not start. */
+  #take<T>(start: () => Promise<T>, isAwaited: boolean, refusalOf?: (error: unknown) => unknown): Promise<T> {
     try {
       if (!isAwaited || this.#state !== "COMMITTING") this.#throwIfNotOpen();
       if (this.isLeft) throw switchedError();
     } catch (error) {
-      return Promise.reject(error);
+      return Promise.reject(refusalOf?.(error) ?? error);
     }
     const done = start();
     this.hasOperations = true;
@@ -292,7 +295,7 @@ export class CoordinatedTransaction implements Transaction {
     };
     done.then(settled, (error) => {
       settled();
-      this.#failure ??= toPulsarError(error);
+      this.#failure ??= toPulsarError(mayBeStored(error));
     });
     return done;
   }

@@ -19,7 +19,12 @@ export function forCaller(error: unknown): unknown {
   const count = copies.get(error) ?? 0;
   if (count >= COPIES_MAX) return error;
   copies.set(error, count + 1);
-  const copy = new Error(error.message, "cause" in error ? { cause: error.cause } : undefined);
+  // As the options of the copy, the error passes on its `cause`, if it has one.
+  return asCopyOf(error, new Error(error.message, error));
+}
+
+/** Gives `copy` the class and the fields of an error. The caller creates it, because a stack trace has only ten frames. */
+export function asCopyOf(error: PulsarError, copy: Error): PulsarError {
   const outage = outageOf(error, true);
   if (outage !== undefined) asOutage(copy, outage);
   return Object.assign(Object.setPrototypeOf(copy, Object.getPrototypeOf(error)), error);

@@ -122,7 +122,7 @@ export type ClientErrorCode =
    * `receive`.
    * @retry yes
    * @remedy Read `cause`, which has the error of the connection, if any. A message whose send has timed out may still
-   * have been stored.
+   * have been stored, unless the error has `notStored: true`.
    */
   | "Timeout"
   /**

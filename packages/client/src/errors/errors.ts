@@ -39,6 +39,11 @@ export class PulsarError extends Error {
   readonly serverError: ServerErrorName | undefined;
   /** Whether the same call can succeed later. */
   readonly retryable: boolean;
+  /**
+   * True if `send` has rejected a message that the client never wrote to any connection, so sending it again cannot store it
+   * twice. Missing in all other errors: a message that was written can be stored although its send has failed.
+   */
+  declare readonly notStored?: true;
 
   /** Creates an error with a code and a description. */
   constructor(code: PulsarErrorCode, detail: string, options: PulsarErrorOptions = {}) {

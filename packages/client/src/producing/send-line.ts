@@ -3,6 +3,7 @@ import { type Deferred, deferred, Ring, type TimeLimit } from "@pulsewire/runtim
 import { timedOut } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import type { UnsettledMessages } from "../context/unsettled-messages.ts";
+import { notStored } from "../errors/not-stored.ts";
 import { asLateSend } from "../errors/outage.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { sendLimit } from "./partition/send-limit.ts";
@@ -15,7 +16,7 @@ export interface SendLineOptions {
   readonly messages?: UnsettledMessages;
 }
 
-/** Passes a message on. `waitedMs` is the time since its call. */
+/** Passes a message on, or throws if it cannot. `waitedMs` is the time since its call. */
 type Send = (waitedMs: number) => Promise<MessageId>;
 
 interface WaitingMessage {
@@ -44,10 +45,10 @@ export class SendLine {
   constructor(context: ClientContext, { topic, sendTimeoutMs, messages }: SendLineOptions, awaited: string) {
     this.#messages = messages;
     this.#limit = sendLimit(context.runtime.clock, sendTimeoutMs, () => {
-      const detail = `messages to ${topic} waited ${sendTimeoutMs} ms for ${awaited}, and were not sent`;
+      const detail = `messages to ${topic} waited ${sendTimeoutMs} ms for ${awaited}`;
       if (!this.#limit.endsWaitOf(this.#oldestMs)) return;
       context.pool.testAwaited();
-      this.#rejectAll(asLateSend(timedOut(detail, context.pool.lastError)));
+      this.#rejectAll(notStored(asLateSend(timedOut(detail, context.pool.lastError))));
     });
   }
 
@@ -87,7 +88,7 @@ export class SendLine {
     if (ready === undefined) onReady();
     else {
       ready.then(onReady, (error: unknown) => {
-        if (place.message !== undefined) place.message.send = () => Promise.reject(error);
+        if (place.message !== undefined) place.message.send = () => Promise.reject(notStored(error));
         onReady();
       });
     }
@@ -118,6 +119,6 @@ function attempt(send: Send, waitedMs: number): Promise<MessageId> {
   try {
     return send(waitedMs);
   } catch (error) {
-    return Promise.reject(error);
+    return Promise.reject(notStored(error));
   }
 }

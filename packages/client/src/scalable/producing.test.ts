@@ -45,6 +45,27 @@ describe("a producer of a scalable topic", () => {
     ]);
   });
 
+  it.each(["never come", "never open"])("knows which messages were written if the successors %s", async (fate) => {
+    const { broker, client, clock, push, settle } = await startScalable(WHOLE);
+    const producer = await client.createProducer({ topic: TOPIC, sendTimeoutMs: 5000 });
+    broker.autoReceipts = false;
+    const send = (data: string) => producer.send({ data, key: "a" }).catch((error) => [error.code, error.notStored]);
+    const written = send("written");
+    await settle();
+    seal(broker);
+    await clock.advance(500);
+    const held = send("held");
+    if (fate === "never open") {
+      broker.on(CommandType.PRODUCER, () => true);
+      await push(HALVES);
+    }
+    await clock.advance(5000);
+    expect([await written, await held]).toEqual([
+      ["Timeout", undefined],
+      ["Timeout", true],
+    ]);
+  });
+
   it("makes a batch for each entry bucket", async () => {
     const whole = {
       ...WHOLE,

@@ -1,6 +1,7 @@
 import { type Deferred, deferred, type TimeLimit } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { type PulsarError, type PulsarErrorCode, TimeoutError, toPulsarError } from "../errors/errors.ts";
+import { mayBeStored, notStored } from "../errors/not-stored.ts";
 import { asLateSend } from "../errors/outage.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { isSegment } from "../messages/parse-topic.ts";
@@ -155,7 +156,7 @@ export class SegmentSender {
 
   /** Rejects the held messages. */
   reject(error: PulsarError): void {
-    for (const { id } of this.#take()) id.reject(error);
+    for (const { id } of this.#take()) id.reject(notStored(error));
   }
 
   async close(error: PulsarError): Promise<void> {
@@ -215,7 +216,8 @@ export class SegmentSender {
     const id = this.#hold(order, message, this.#options.options.blockIfQueueFull ? 0 : this.#limit.nowMs() - sinceMs);
     this.#onSealed(error);
     this.#onSettled();
-    return id;
+    // Only this segment knows that the message has been written.
+    return error.notStored ? id : id.catch((later: unknown) => Promise.reject(mayBeStored(later)));
   }
 
   #onSettled(): void {
@@ -233,7 +235,8 @@ export class SegmentSender {
   #expire(): void {
     const held = this.#held.sort((a, b) => a.sinceMs - b.sinceMs);
     const firstLeft = held.findIndex(({ sinceMs }) => !this.#limit.endsWaitOf(sinceMs));
-    for (const { id } of held.splice(0, firstLeft < 0 ? held.length : firstLeft)) id.reject(this.#lateError());
+    for (const { id } of held.splice(0, firstLeft < 0 ? held.length : firstLeft))
+      id.reject(notStored(this.#lateError()));
   }
 
   #lateError(): PulsarError {

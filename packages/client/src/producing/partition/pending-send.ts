@@ -33,6 +33,8 @@ export class PendingSend {
   highestSequenceId = 0;
   count = 0;
   order: SequenceOrder = "rising";
+  /** Whether any part of the entry has been written to any connection. */
+  wasWritten = false;
   /** Whether the broker can have stored the entry, because the producer was detached between sending it and its answer. */
   inLimbo = false;
   /** Whether the broker has answered that it already has the sequence id. */

@@ -4,6 +4,7 @@ import type { MemoryLimit, MemoryWaiter } from "../../context/memory-limit.ts";
 import type { UnsettledMessages } from "../../context/unsettled-messages.ts";
 import { failure } from "../../errors/caller-errors.ts";
 import { PulsarError } from "../../errors/errors.ts";
+import { notStored } from "../../errors/not-stored.ts";
 import { asLateSend } from "../../errors/outage.ts";
 import type { MessageId } from "../../messages/message-id.ts";
 import type { ProducerMessage } from "../../messages/producer-message.ts";
@@ -95,7 +96,7 @@ export class SendAdmission implements MemoryWaiter {
     if (this.#options.blockIfQueueFull || this.#burst?.isStalled === false)
       return this.#wait(message, payload, waitedMs);
     const { topic, maxPendingMessages } = this.#options;
-    return this.#options.pace.reject(refusalError(refusal, topic, maxPendingMessages));
+    return this.#options.pace.reject(notStored(refusalError(refusal, topic, maxPendingMessages)));
   }
 
   /** Passes the accepted messages on, because the partition has opened. */
@@ -157,7 +158,7 @@ export class SendAdmission implements MemoryWaiter {
     const ofSends = this.#burst !== undefined && error.code === "Timeout" ? asLateSend(this.#refusalError()) : error;
     return () => {
       for (const w of waiting) {
-        if (w.kind === "send") w.id.resolve(failure(ofSends));
+        if (w.kind === "send") refuse(w.id, ofSends);
         else w.admitted.resolve();
       }
     };
@@ -168,7 +169,7 @@ export class SendAdmission implements MemoryWaiter {
     const all = [...this.#waiting];
     this.#waiting.clear();
     for (const waiting of all) {
-      if (waiting.kind === "send" && waiting.message.transaction !== undefined) waiting.id.resolve(failure(error));
+      if (waiting.kind === "send" && waiting.message.transaction !== undefined) refuse(waiting.id, error);
       else this.#waiting.push(waiting);
     }
     this.#rejectEarly(error, (early) => early.kind === "send" && early.message.transaction !== undefined);
@@ -182,7 +183,7 @@ export class SendAdmission implements MemoryWaiter {
     for (const early of all.filter(isAffected)) {
       if (early.kind === "flush") early.admitted.resolve();
       else {
-        early.id.resolve(failure(error));
+        refuse(early.id, error);
         this.release(1, early.payload.length);
       }
     }
@@ -234,7 +235,7 @@ export class SendAdmission implements MemoryWaiter {
   #refuseWaiting(): void {
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
       if (next.kind === "flush") this.#accept(next, this.#options.limit.nowMs());
-      else next.id.resolve(failure(this.#refusalError()));
+      else refuse(next.id, this.#refusalError());
     }
   }
 
@@ -266,6 +267,10 @@ export class SendAdmission implements MemoryWaiter {
       this.#accept(next, nowMs);
     }
   }
+}
+
+function refuse(id: Deferred<MessageId>, error: PulsarError): void {
+  id.resolve(failure(notStored(error)));
 }
 
 /** Returns the error for a message that exceeds a limit. */

@@ -5,6 +5,7 @@ import { timedOut } from "../../connection/disconnection.ts";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import { checkTransaction } from "../../coordinators/transaction-checks.ts";
 import type { PulsarError } from "../../errors/errors.ts";
+import { notStored } from "../../errors/not-stored.ts";
 import { asLateSend } from "../../errors/outage.ts";
 import { type ChunkedEntry, droppedChunkError } from "./chunked-entry.ts";
 import { LateAnswers } from "./late-answers.ts";
@@ -159,6 +160,7 @@ export class SendQueue {
   }
 
   #write(send: PendingSend): void {
+    send.wasWritten = true;
     send.writtenMs = this.#options.clock.monotonicMs();
     this.#options.wire.write(send);
   }
@@ -339,8 +341,9 @@ export class SendQueue {
     // Mark the entry, because the encoder may still be working on it and must not settle it again.
     send.state = "dropped";
     this.#owner.onSettled(send, error);
-    if (after === undefined) send.reject(error);
-    else void after.then(() => send.reject(error));
+    const own = send.wasWritten ? error : notStored(error);
+    if (after === undefined) send.reject(own);
+    else void after.then(() => send.reject(own));
     this.#releaseBarriers();
   }
 
