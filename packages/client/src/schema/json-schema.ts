@@ -79,7 +79,7 @@ const JSON_SCHEMA_OPTIONS: Readonly<Record<keyof JsonSchemaOptions, true>> = {
 
 /**
  * Sends values as plain JSON. The type is your own claim, a `Date` arrives as a string, and the topic gets no schema. An
- * integer arrives as a `bigint` if a number would print other digits. `send` rejects what JSON would empty or turn into
+ * integer from 2^53 to 2^64 arrives as a `bigint`, with either sign. `send` rejects what JSON would empty or turn into
  * `null`, such as a `Set` or `NaN`. To check types, pass a validator.
  *
  * @example

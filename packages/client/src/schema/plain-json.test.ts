@@ -70,20 +70,31 @@ describe.each([
     );
   });
 
-  it("delivers a large number as a number", () => {
-    const value = { ts: 1_767_606_620_123 * 1e6 };
-    expect(schema.decode(schema.encode(value)!)).toEqual(value);
+  it("delivers neighbouring 64-bit ids unchanged", () => {
+    const ids = [599n, 600n, 601n].flatMap((end) => [1887455400230007000n + end, -1887455400230007000n - end]);
+    expect(schema.decode(schema.encode({ ids })!)).toEqual({ ids });
+  });
+
+  it("delivers a large number so that Number restores it", () => {
+    const ts = 1_767_606_620_123 * 1e6;
+    expect(Number(schema.decode(schema.encode({ ts })!).ts)).toBe(ts);
   });
 });
 
 it.each<[string, unknown]>([
   ["9007199254740993", 9007199254740993n],
-  ["9007199254740992", 9007199254740992],
-  ['{"ts":1767606620123000000,"id":-9223372036854775807}', { ts: 1767606620123000000, id: -9223372036854775807n }],
+  ["[9007199254740991,9007199254740992,-9007199254740992]", [2 ** 53 - 1, 2n ** 53n, -(2n ** 53n)]],
+  ["[18446744073709551615,18446744073709551616]", [2n ** 64n - 1n, 2n ** 64n]],
+  ["[100000000000000000000,-100000000000000000000]", [1e20, -1e20]],
+  ['{"ts":1767606620123000000,"id":-9223372036854775807}', { ts: 1767606620123000000n, id: -9223372036854775807n }],
   ['[1152921504606846976,1e+21,"9007199254740993"]', [2n ** 60n, 1e21, "9007199254740993"]],
 ])("reads %s, and forwards the same digits", (text, value) => {
   const received = plain.decode(new TextEncoder().encode(text));
   expect([received, textOf(plain.encode(received))]).toEqual([value, text]);
+});
+
+it("writes a time in nanoseconds with its digits, because Go rejects an exponent in an int64", () => {
+  expect(textOf(plain.encode({ ns: 1_799_418_899_470 * 1e6 }))).toBe('{"ns":1799418899470000000}');
 });
 
 it("lets a reply of NestJS hold an Error", () => {

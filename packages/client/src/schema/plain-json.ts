@@ -1,12 +1,12 @@
 import { isThenable } from "@pulsewire/runtime";
-import { losslessText, parseLossless } from "@pulsewire/schemas";
+import { losslessText, parseValue } from "@pulsewire/schemas";
 import { encoder, textDecoder } from "../kit/text-codec.ts";
 import { describe } from "../options/check-options.ts";
 import type { Schema } from "./schema.ts";
 
 /** Returns the schema of `jsonSchema()`, which checks no type and registers nothing. */
 export function plainJsonSchema(): Schema<unknown> & { readonly isUnchecked: true } {
-  return { info: undefined, isUnchecked: true, encode: encoder(jsonOf), decode: textDecoder(parseLossless) };
+  return { info: undefined, isUnchecked: true, encode: encoder(jsonOf), decode: textDecoder(parseValue) };
 }
 
 /** Rejects `null`, so that it removes a key. */

@@ -6,15 +6,15 @@ import { DIGITS_MAX, NumberText, readJson, writeJson } from "./json.ts";
 import { PYTHON_START } from "./json-dialect.ts";
 
 const UNSAFE = 2 ** 53;
+/** Above this size, digits that a double prints are that double. JavaScript and Go write 1e20 without an exponent. */
+const DOUBLES_FROM = 2 ** 64;
 
 /**
  * Parses JSON text. An integer that is not a safe integer becomes a `bigint`, so that it keeps every digit. With
  * `keepsDigits`, a number with a fraction or an exponent becomes a `NumberText`. Text in the layout of Python's client
  * can have `NaN`, `Infinity` and `-Infinity`.
- * @param doublesFrom Above this size, digits that a double prints are that double. JavaScript and Go write 1e20 without
- *   an exponent.
  */
-export function parseValue(text: string, keepsDigits = false, doublesFrom: number = 2 ** 64): unknown {
+export function parseValue(text: string, keepsDigits = false): unknown {
   const standard = text.startsWith(PYTHON_START) ? text.replace(/NaN|-?Infinity/g, "null") : text;
   const allowsNaN = standard !== text;
   const parsed: unknown = JSON.parse(standard);
@@ -22,7 +22,7 @@ export function parseValue(text: string, keepsDigits = false, doublesFrom: numbe
   const number = (digits: string, isInteger: boolean): unknown => {
     if (!isInteger) return keepsDigits ? new NumberText(digits) : Number(digits);
     const rounded = Number(digits);
-    const isDouble = digits.length > DIGITS_MAX || (Math.abs(rounded) > doublesFrom && String(rounded) === digits);
+    const isDouble = digits.length > DIGITS_MAX || (Math.abs(rounded) > DOUBLES_FROM && String(rounded) === digits);
     return isDouble || Number.isSafeInteger(rounded) ? rounded : BigInt(digits);
   };
   return readJson(text, { number, prototype: Object.prototype, valuesMax: Number.POSITIVE_INFINITY, allowsNaN });

@@ -4,12 +4,7 @@ import { checkValueDepth } from "../limits.ts";
 import { misfitError, mustBe } from "../misfit.ts";
 import { classOf } from "../plain-data.ts";
 import { writeJson } from "./json.ts";
-import { dataOf, parseValue } from "./json-values.ts";
-
-/** Parses JSON text. An integer becomes a `bigint` only if a number would print other digits. */
-export function parseLossless(text: string): unknown {
-  return parseValue(text, false, 0);
-}
+import { dataOf } from "./json-values.ts";
 
 /**
  * Returns the JSON of a value, with every digit of a `bigint`. Throws with the path of a part that JSON would empty or
