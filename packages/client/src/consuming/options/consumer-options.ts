@@ -57,6 +57,7 @@ export interface ConsumerOptions<T = Uint8Array, Topic = string> extends Consume
    * A regular expression for the topics of one namespace: `tenant/namespace/expression`, or `expression` for topics of
    * `public/default`. It has to match the whole name of a topic. Matching topics that are created later are consumed
    * from their first message. It skips topics that end in `-DLQ` or `-RETRY`, unless its own text has that ending.
+   * `subscribe` rejects a part that can never match, such as a second namespace or an escape that only Java knows.
    */
   topicsPattern?: RegExp | string;
   /** The topics that `topicsPattern` can match. Default `PersistentOnly`. */

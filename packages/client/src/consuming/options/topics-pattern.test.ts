@@ -38,6 +38,58 @@ describe("a pattern", () => {
     expect(resolvePattern(pattern, "PersistentOnly").matches(topic)).toBe(matches);
   });
 
+  it.each([
+    [`${BASE}[^/]+`],
+    ["orders-[^/]+"],
+    ["[^/]+-[^/]+"],
+    ["[a-z/]+-eu_1"],
+    ["orders\\-eu\\_\\d"],
+    ["\\orders-\\w\\x75_\\u0031\\b"],
+    ["orders-eu_1(\\\\Q)?"],
+    [`${BASE}(?!.*/)orders-eu_1/?`],
+    [`${BASE}orders-eu_1|a\\^b`],
+    [/orders-\p{L}+_1/u],
+    [/orders-[\p{L}--[a-d]]+_1/v],
+    [/^persistent:\/\/public\/default\/orders-[^/]*$/],
+    [new RegExp(`${BASE}orders-[^\\/]*`, "i")],
+  ])("can have the harmless slashes and escapes of %s", (text) => {
+    const pattern = resolvePattern(text, "PersistentOnly");
+    expect([pattern.matches(`${BASE}orders-eu_1`), pattern.matches("persistent://t/n/orders-eu_1")]).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  const oneNamespace = "write tenant/namespace/(orders|refunds), or pass a list as topics";
+  it.each([
+    [new RegExp(`${BASE}orders|${BASE}refunds`), oneNamespace],
+    ["public/default/sales-.*|public/asia/sales-.*", oneNamespace],
+    ["public/default/[ab]|public\\/asia\\/[cd]", oneNamespace],
+    ["orders|public/asia/orders", oneNamespace],
+    [`(${BASE}orders|${BASE}refunds)`, oneNamespace],
+    ["public/.*/orders", oneNamespace],
+    ["public/(eu|us)/orders", oneNamespace],
+    ["persistent://[^/]+/default/orders", oneNamespace],
+    [`${BASE}\\Qorders.v1\\E-.*`, "\\Q; escape single characters, as in orders\\.v1"],
+    ["orders-\\p{L}+", "\\p; write a class such as [a-z], or pass a RegExp with the flag u"],
+    [new RegExp(`${BASE}[\\P{Digit}-]+`, "i"), "\\P; write a class"],
+    ["orders\\z", "\\z; remove it"],
+    ["\\Aorders", "\\A; remove it"],
+    ["orders\\h1", "\\h; write a class"],
+    ["orders\\x{2d}1", "\\x{; write a class"],
+    ["orders-[a-z&&[^x]]+", "nested classes; write a class"],
+    ["orders-[[:alpha:]]+", "nested classes; write a class"],
+    [/^orders$|^refunds$/, "remove ^"],
+  ])("is rejected with advice if a part of %s can never match", (text, advice) => {
+    const error = { code: "InvalidConfiguration", message: expect.stringContaining(advice) };
+    expect(() => resolvePattern(text, "PersistentOnly")).toThrow(expect.objectContaining(error));
+  });
+
+  it("of compat can have a part that never matches, as in the official client", () => {
+    const options = consumerOptions({ topicsPattern: `${BASE}orders|refunds\\z`, subscription: "s" }, () => undefined);
+    expect(resolveConsumerOptions(options).topicsPattern.matches(`${BASE}orders`)).toBe(true);
+  });
+
   it("of compat matches topics of letters, as in the official client", () => {
     const options = consumerOptions({ topicsPattern: `${BASE}orders.*`, subscription: "s" }, () => undefined);
     expect(resolveConsumerOptions(options).topicsPattern.matches(`${BASE}orders-billing-DLQ`)).toBe(true);

@@ -15,6 +15,11 @@ const MODES: Readonly<Record<SubscriptionTopicsMode, CommandGetTopicsOfNamespace
 
 const DOMAIN = /^(?:persistent|non-persistent):\/\//;
 
+/** A slash outside a class of characters. */
+const SEPARATOR = /\/(?![^[]*(?<!\\)\])/;
+const OPERATOR = /[*+?|([]/;
+const ONE_NAMESPACE = "it covers one namespace; write tenant/namespace/(orders|refunds), or pass a list as topics";
+
 /** A regular expression for the topics of one namespace. It has to match the whole name of a topic. */
 export class TopicsPattern {
   /** The namespace in the form `tenant/namespace`. */
@@ -58,35 +63,61 @@ function isInternal(localName: string): boolean {
 
 /**
  * Parses a RegExp or its text, `[domain://][tenant/namespace/]expression`. Throws `InvalidConfigurationError`.
- * @param matchesLetters Whether dead-letter and retry topics match although the text does not name them.
+ * @param isCompat Whether to act as the official client. It accepts a part that can never match, and it matches
+ *   dead-letter and retry topics although the text does not name them.
  */
-export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode, matchesLetters = false): TopicsPattern {
+export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode, isCompat = false): TopicsPattern {
   if (pattern instanceof TopicsPattern) return pattern;
   const whole = textOf(pattern);
   const domain = DOMAIN.exec(whole)?.[0];
   checkDomain(domain, mode, whole);
-  const parts = whole.slice(domain?.length ?? 0).split("/");
+  const parts = whole.slice(domain?.length ?? 0).split(SEPARATOR);
   const short = parts.length < 3;
   if (short && (parts.length !== 1 || domain !== undefined)) {
     throw new InvalidConfigurationError(`topicsPattern "${whole}" must have the form tenant/namespace/expression`);
   }
   const namespace = short ? "public/default" : parts.slice(0, 2).join("/");
+  if (OPERATOR.test(namespace)) throw neverMatches(whole, ONE_NAMESPACE);
   // Validate it by parsing a topic name in that namespace.
   parseTopic(`persistent://${namespace}/t`);
   const local = short ? whole : parts.slice(2).join("/");
   const flags = isRegExp(pattern) ? pattern.flags.replace(/[gy]/g, "") : "";
   const compiled = compile(`^${escaped(namespace)}/(?:${local})$`, flags, whole);
+  const mistake = isCompat ? undefined : mistakeIn(local, flags);
+  if (mistake !== undefined) throw neverMatches(whole, mistake);
   // Otherwise, `orders.*` would give the failed orders of another service to a handler as new ones.
   const named = flags.includes("i") ? local.toUpperCase() : local;
-  const skipped = matchesLetters
-    ? []
-    : ["DLQ", "RETRY"].filter((ending) => !new RegExp(`${ending}(?![\\w-])`).test(named));
+  const skipped = isCompat ? [] : ["DLQ", "RETRY"].filter((ending) => !new RegExp(`${ending}(?![\\w-])`).test(named));
   const expression = {
     test: (name: string) => compiled.test(name) && !skipped.some((ending) => name.endsWith(`-${ending}`)),
   };
   // Send only simple expressions to the broker, because its regular expressions have a different syntax and no flags.
   const plain = flags === "" && /^[-\w.*+?:=]*$/.test(local);
   return new TopicsPattern(namespace, mode, forBroker(namespace, plain ? local : ".*"), expression);
+}
+
+/** Returns what to write in place of a part that can never match the local name of a topic, if there is such a part. */
+function mistakeIn(local: string, flags: string): string | undefined {
+  // Without these flags, JavaScript takes an unknown escape for its letter.
+  const escapes = /[uv]/.test(flags) ? [] : (local.match(/\\x\{|\\./g) ?? []);
+  const foreign = escapes.find((text) => /[AEGHNPQRVXZaehpz]|x\{/.test(text));
+  if (foreign !== undefined) return `JavaScript lacks Java's ${foreign}; ${adviceFor(foreign)}`;
+  const isNested = !flags.includes("v") && /\[:\w+:]]|&&\[/.test(local);
+  if (isNested) return "JavaScript lacks nested classes; write a class such as [a-z]";
+  // Escapes, classes, lookarounds and optional slashes need no slash in the name.
+  const rest = local.replace(/\\[^/]|\[(\\.|[^\]])*\]|\(\?<?[!=][^()]*\)|\/[?*]/g, "_");
+  if (rest.includes("/")) return ONE_NAMESPACE;
+  return rest.includes("^") ? "it matches whole names; remove ^" : undefined;
+}
+
+function adviceFor(foreign: string): string {
+  if (/[QE]/.test(foreign)) return "escape single characters, as in orders\\.v1";
+  if (/[AGZz]/.test(foreign)) return "remove it";
+  return `write a class such as [a-z]${/p/i.test(foreign) ? ", or pass a RegExp with the flag u" : ""}`;
+}
+
+function neverMatches(whole: string, mistake: string): InvalidConfigurationError {
+  return new InvalidConfigurationError(`topicsPattern "${whole}" has a part that can never match: ${mistake}`);
 }
 
 /** The default of the brokers' `subscriptionPatternMaxLength`. They do not watch longer patterns. */
