@@ -75,6 +75,10 @@ async function* generator() {
   yield 1;
 }
 
+const EFFECT_3 = Symbol.for("effect/Effect");
+/** Imitates a value of the library Effect, which takes too long to load for a quick test. */
+const effect = (mark, fields = {}) => ({ [mark]: {}, [Symbol.iterator]: () => [].values(), ...fields });
+
 const acknowledged = (consumer, handler) => messages$(consumer).pipe(acknowledging(handler));
 
 const WAYS = [
@@ -117,9 +121,21 @@ describe.each(WAYS)("%s", (way, run) => {
     expect([await s.backlog(), s.lines]).toEqual([0, []]);
   });
 
+  it("acknowledges finished values that have the mark of an Effect", async () => {
+    await using s = await start();
+    const option = effect(EFFECT_3, { [Symbol.for("effect/Option")]: {}, _tag: "None" });
+    const right = effect(EFFECT_3, { [Symbol.for("effect/Either")]: {}, _tag: "Right" });
+    void run(s.consumer, () => [option, right, effect("~effect/Effect", { _tag: "Success" })]);
+    expect([await s.backlog(), s.lines]).toEqual([0, []]);
+  });
+
   const unawaited = [
     ["an open subscription in an array", () => [of(1), NEVER.subscribe()], "return the observable"],
     ["a generator in an array", () => [generator()], "use an async function"],
+    ["a function in an array", () => [1, failing], "call it"],
+    ["a function", () => failing, "call it"],
+    ["an Effect", () => effect("~effect/Effect"), "return Effect.runPromise"],
+    ["a failed Exit", () => effect(EFFECT_3, { _tag: "Failure" }), "a failed Exit"],
     ["an open subscription", () => NEVER.subscribe(), "return the observable"],
     [
       "a generator",
@@ -132,7 +148,7 @@ describe.each(WAYS)("%s", (way, run) => {
     ["an async generator", generator, "use an async function"],
   ];
   // RxJS runs a generator itself, and rejects a subscription.
-  const failures = way === "acknowledging" ? unawaited.slice(0, 2) : unawaited;
+  const failures = way === "acknowledging" ? unawaited.slice(0, 6) : unawaited;
   const row = WAYS.findIndex(([name]) => name === way);
   it.each(inTurns(row, 2, failures))("fails for %s", async (_, handler, advice) => {
     await using s = await start();

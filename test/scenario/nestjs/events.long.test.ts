@@ -3,6 +3,7 @@ import { EventPattern, MessagePattern, RpcException, Transport } from "@nestjs/m
 import { defineTopic, FinalError, jsonSchema, MessageId } from "@pulsewire/client";
 import { ClientPulsar, PULSAR_TRANSPORT, PulsarRecord } from "@pulsewire/client/nestjs";
 import { deferred } from "@pulsewire/runtime";
+import { Effect, Exit, Option } from "effect";
 import { concat, EMPTY, from, lastValueFrom, map, NEVER, type Observable, of, throwError } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
@@ -35,6 +36,10 @@ it.each([
   ["an array with a failing promise", () => [Promise.resolve(), Promise.reject(new Error("no database"))], 1],
   ["an array with a failing observable", async () => [throwError(() => new Error("no database"))], 1],
   ["an open subscription", () => NEVER.subscribe(), 1],
+  ["a function", () => () => 1, 1],
+  ["an Effect that has not run", async () => Effect.sync(() => 1), 1],
+  ["an array with a failed Exit", () => [Exit.succeed(1), Exit.fail("no database")], 1],
+  ["an Option and an Exit that has succeeded", () => [Option.none(), Exit.succeed(1)], 0],
   ["a store", () => ({ getState: () => 1, "@@observable": () => NEVER }), 0],
   ["an array of finished work", () => [Promise.resolve(), of(1), 2], 0],
 ])("acknowledges an event only if the work in its result succeeds: %s", async (_, handler, backlog) => {

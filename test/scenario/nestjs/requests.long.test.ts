@@ -1,6 +1,7 @@
 import { EventPattern, MessagePattern, RpcException } from "@nestjs/microservices";
 import { type PulsarContext, PulsarRecord } from "@pulsewire/client/nestjs";
 import { deferred } from "@pulsewire/runtime";
+import { Effect, Exit } from "effect";
 import {
   concat,
   EMPTY,
@@ -53,6 +54,13 @@ it.each<[string, () => unknown, unknown[]]>([
         throwError(() => new RpcException("no")),
       ),
     [1, failure("no")],
+  ],
+  ["an error for a function", () => () => 1, [failure(expect.stringContaining("a function, which nothing calls"))]],
+  ["an error for an Effect", async () => [Effect.sync(() => 1)], [failure(expect.stringContaining("runPromise"))]],
+  [
+    "an error for a failed Exit",
+    () => Exit.fail("secret"),
+    [failure(expect.stringMatching(/a failed Exit.*effect\)$/))],
   ],
   ["a value that cannot be sent", () => circle, [failure(expect.stringContaining("cannot send the reply"))]],
   ["a value that is too big", () => "x".repeat(6e6), [failure(expect.stringContaining("MessageTooBig"))]],

@@ -1,7 +1,7 @@
 import type { ConsumerDeserializer, ConsumerSerializer, WritePacket } from "@nestjs/microservices";
 import type { Clock } from "@pulsewire/runtime";
-import { catchError, defer, mergeMap, type Observable, type Subscription, throwError } from "rxjs";
-import { workIn } from "../consuming/handling/returned-work.ts";
+import { catchError, defer, mergeMap, type Observable, type Subscription, tap, throwError } from "rxjs";
+import { checkHasRun, workIn } from "../consuming/handling/returned-work.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
 import { PulsarError, reasonOf, TimeoutError, textOf } from "../errors/errors.ts";
@@ -133,6 +133,7 @@ export class Dispatcher {
           (error) => this.#hidden(call, error),
         ),
       ),
+      tap((value) => this.#checkResponse(call, value)),
     );
     try {
       await withHooks(call, () => this.#answer(request, results, signal));
@@ -214,6 +215,16 @@ export class Dispatcher {
       `${message.topic}: the ${kind} ${message.messageId} ${what}`,
       report,
     );
+  }
+
+  /** Throws the error for the caller if a handler has returned its work in place of doing it. */
+  #checkResponse(call: RequestContext, response: unknown): void {
+    try {
+      for (const part of Array.isArray(response) ? response : [response]) checkHasRun(part);
+    } catch (error) {
+      call.logFailure?.(error);
+      throw errorReply(reasonOf(error));
+    }
   }
 
   /** Logs an error that no filter has handled, and returns what the caller may know about it. */

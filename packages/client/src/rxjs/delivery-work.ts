@@ -1,7 +1,7 @@
 import { isThenable, microtask } from "@pulsewire/runtime";
 import { from, isObservable, Observable, type ObservableInput, type Subscriber, Subscription, shareReplay } from "rxjs";
 import { type Attempt, type Engine, engineOf, type Operator } from "../consuming/engine/way-in.ts";
-import { workIn } from "../consuming/handling/returned-work.ts";
+import { checkHasRun, workIn } from "../consuming/handling/returned-work.ts";
 import type { ResolvedCircuitBreaker } from "../consuming/options/circuit-breaker-options.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { canComplete, observableOf as foreignObservable } from "../kit/observables.ts";
@@ -105,6 +105,8 @@ export class DeliveryWork<Out, T> {
     try {
       const result = replaying(this.#processing.project(delivery.message, delivery));
       const isPromise = isThenable(result);
+      // RxJS would take an Effect for an iterable, and emit it in place of running it.
+      if (!isPromise) checkHasRun(result);
       let out: unknown = isPromise ? replaying(await result) : undefined;
       // Await the work in an array, before RxJS emits its elements.
       const parts =

@@ -37,6 +37,7 @@ export interface HandlerContext {
 /**
  * Processes one message for `consumer.run`. The message is acknowledged once the handler returns, its promise
  * resolves, or its observable completes. In an array, each promise and observable has to. If one of them fails, `onError` decides what happens to the message.
+ * A returned function, an Effect that has not run and a failed `Exit` are failures too.
  */
 export type MessageHandler<T = Uint8Array> = (message: Message<T>, context: HandlerContext) => unknown;
 
