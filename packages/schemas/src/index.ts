@@ -52,7 +52,7 @@ export {
   PYTHON_START,
 } from "./json/json-dialect.ts";
 export { exactNumber, isPlainNumber, parseValue, valueText } from "./json/json-values.ts";
-export { losslessText } from "./json/lossless-json.ts";
+export { checkNothingEmptied, losslessText } from "./json/lossless-json.ts";
 export { plainJson } from "./json/plain-json.ts";
 export { DEPTH_MAX, LimitError, NAME_LENGTH_MAX, shortened, WorkLimit } from "./limits.ts";
 export { compareDecimals, logicalTextOf, type TimeType, timeTypeOf } from "./logical-types.ts";

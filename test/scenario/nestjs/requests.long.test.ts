@@ -17,7 +17,7 @@ import {
   toArray,
 } from "rxjs";
 import { expect, it } from "vitest";
-import { Scene } from "./application.ts";
+import { filter, Scene } from "./application.ts";
 
 const REPLIES = "persistent://public/default/replies";
 
@@ -35,6 +35,8 @@ function outcomeOf(request: Observable<unknown>): Promise<unknown[]> {
 
 const failure = (message: unknown): object => ({ error: { status: "error", message } });
 const failureWith = (code: string): object => ({ error: expect.objectContaining({ code }) });
+const emptied = (path: string): object =>
+  failure(expect.stringContaining(`${path} must be a value that JSON can hold`));
 const circle: unknown[] = [];
 circle.push(circle);
 
@@ -62,6 +64,12 @@ it.each<[string, () => unknown, unknown[]]>([
     () => Exit.fail("secret"),
     [failure(expect.stringMatching(/a failed Exit.*effect\)$/))],
   ],
+  ["an error for a Set", () => ({ roles: new Set(["admin"]) }), [emptied("response.roles")]],
+  ["an error for a Map", async () => new Map([["a", 1]]), [emptied("response")]],
+  ["an error for an Error in a result", () => [{ reason: new Error("x") }], [emptied("response.0.reason")]],
+  ["an error for a Set between values", () => of(1, new Set([2]), 3), [1, emptied("response")]],
+  ["null for NaN and Infinity", () => [Number.NaN, 1 / 0, undefined, new Date("")], [[null, null, null, null]]],
+  ["an RpcException with a Set", () => Promise.reject(new RpcException({ ids: new Set() })), [{ error: { ids: {} } }]],
   ["a value that cannot be sent", () => circle, [failure(expect.stringContaining("cannot send the reply"))]],
   ["a value that is too big", () => "x".repeat(6e6), [failure(expect.stringContaining("MessageTooBig"))]],
 ])("answers with %s, and acknowledges the request", async (_, handler, expected) => {
@@ -69,6 +77,23 @@ it.each<[string, () => unknown, unknown[]]>([
   await scene.serve([[MessagePattern({ cmd: "ask" }), handler]]);
   expect(await outcomeOf(scene.caller().send({ cmd: "ask" }, {}))).toEqual(expected);
   expect(await scene.backlog("cmd=ask")).toBe(0);
+});
+
+it.each([
+  ["throws", (error) => throwError(() => error), [{ error: { status: 400 } }]],
+  ["returns", (error) => of({ failed: error }), [{ failed: { status: 400 } }]],
+])("answers with the Error that a filter %s", async (_, handle, expected) => {
+  const scene = await Scene.start();
+  const handler = () => Promise.reject(Object.assign(new Error("x"), { status: 400 }));
+  await scene.serve([[MessagePattern("ask"), filter(handle), handler]]);
+  expect(await outcomeOf(scene.caller().send("ask", {}))).toEqual(expected);
+});
+
+it("answers with a Set for which the serializer has a form", async () => {
+  const scene = await Scene.start();
+  const serializer = { serialize: (packet) => ({ ...packet, response: [...packet.response] }) };
+  await scene.serve([[MessagePattern("ask"), () => new Set(["admin"])]], { serializer });
+  expect(await outcomeOf(scene.caller().send("ask", {}))).toEqual([["admin"]]);
 });
 
 it("gives each caller its own replies, and keeps no subscription of a caller that has closed", async () => {

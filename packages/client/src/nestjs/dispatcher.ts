@@ -1,5 +1,6 @@
 import type { ConsumerDeserializer, ConsumerSerializer, WritePacket } from "@nestjs/microservices";
 import type { Clock } from "@pulsewire/runtime";
+import { checkNothingEmptied } from "@pulsewire/schemas";
 import { catchError, defer, mergeMap, type Observable, type Subscription, tap, throwError } from "rxjs";
 import { checkHasRun, workIn } from "../consuming/handling/returned-work.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
@@ -136,7 +137,7 @@ export class Dispatcher {
       tap((value) => this.#checkResponse(call, value)),
     );
     try {
-      await withHooks(call, () => this.#answer(request, results, signal));
+      await withHooks(call, () => this.#answer(request, call, results, signal));
     } catch (error) {
       if (attempt.signal.aborted) throw error;
       if (!signal.aborted && isRetryable(error)) {
@@ -150,7 +151,7 @@ export class Dispatcher {
   }
 
   /** Sends the results of a handler in order. Resolves once the broker has stored all of them. */
-  #answer(request: Request, results: Observable<unknown>, signal: AbortSignal): Promise<void> {
+  #answer(request: Request, call: RequestContext, results: Observable<unknown>, signal: AbortSignal): Promise<void> {
     let count = 0;
     let stored = 0;
     let state: "open" | "ended" | "failed" = "open";
@@ -159,7 +160,7 @@ export class Dispatcher {
         // Unsubscribing also ends the results, which the caller must not take for their proper end.
         if (signal.aborted || state === "failed") return;
         if (packet.isDisposed) state = "ended";
-        this.#reply(request, count++, packet).then(
+        this.#reply(request, call, count++, packet).then(
           () => {
             if (++stored === count && state === "ended") resolve();
           },
@@ -172,7 +173,7 @@ export class Dispatcher {
     );
   }
 
-  async #reply(request: Request, replyIndex: number, packet: WritePacket): Promise<void> {
+  async #reply(request: Request, call: RequestContext, replyIndex: number, packet: WritePacket): Promise<void> {
     const { client, topics, coders, consumer } = this.#parts;
     const { correlationId, replyTopic } = request;
     const topic = topics.of(replyTopic);
@@ -180,6 +181,8 @@ export class Dispatcher {
     const send = async (content: WritePacket): Promise<void> => {
       const reply = { ...content, id: correlationId };
       const value: unknown = coders.serializer === undefined ? reply : coders.serializer.serialize(reply);
+      // A serializer can have its own form for a `Set`, so check what it returns. An error must always reach the caller.
+      if (!content.err && !call.isFiltered) checkNothingEmptied(value);
       // The key keeps the replies to a request in one partition, and so in order.
       await client.send(topic, value, { key: correlationId, properties });
     };

@@ -10,7 +10,7 @@ import { outageOf } from "../errors/outage.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
-import { CallContext, EventContext } from "./pulsar-context.ts";
+import { CallContext, EventContext, RequestContext } from "./pulsar-context.ts";
 
 /** What Nest's default filter says about every error that is not an `RpcException`. */
 export const HIDDEN_ERROR = "Internal server error";
@@ -40,6 +40,7 @@ export function keepHandlerErrors(): void {
     const [error, host]: [unknown, ArgumentsHost, ...unknown[]] = args;
     const call: unknown = host.getArgByIndex(1);
     if (!(call instanceof CallContext)) return handle.apply(this, args);
+    if (call instanceof RequestContext) call.isFiltered = true;
     // The filter starts at once, so that it keeps the asynchronous context of the call.
     const filtered = new Promise((resolve) => resolve(handle.apply(this, args))).catch((thrown: unknown) => {
       if (thrown !== error && !isDecisive(thrown) && !reported.has(call.getConsumer())) {

@@ -22,7 +22,7 @@ function plainJson(write: (value: unknown) => string | undefined): Schema<unknow
 
 /**
  * The schemas of what each side writes. A client's events and requests must lose nothing. A server's reply can hold the
- * `Error` of an exception filter, and must still reach its caller.
+ * `Error` of an exception filter, and must still reach its caller, so the dispatcher checks only a handler's results.
  */
 const SCHEMAS: Readonly<Record<"client" | "server", Schema<unknown>>> = {
   client: plainJson((value) => losslessText(value, valueText)),

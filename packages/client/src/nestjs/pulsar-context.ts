@@ -79,4 +79,7 @@ export class EventContext extends CallContext {
 }
 
 /** The context of a message whose caller waits for a reply. */
-export class RequestContext extends CallContext {}
+export class RequestContext extends CallContext {
+  /** Whether the call has failed, so that an exception filter makes its further replies. */
+  isFiltered = false;
+}

@@ -12,20 +12,25 @@ import { dataOf } from "./json-values.ts";
  * @param write Writes the checked value in place of `JSON.stringify`.
  */
 export function losslessText(value: unknown, write?: (value: unknown) => string): string {
-  const hasBigint = check(value, [], 0);
+  const hasBigint = check(value, [], 0, isLost);
   return write ? write(value) : hasBigint ? writeJson(dataOf(value, "", 0), JSON.stringify) : JSON.stringify(value);
+}
+
+/** Throws with the path of a part that JSON would empty, such as a `Set`. Accepts a part that would become `null`. */
+export function checkNothingEmptied(value: unknown): void {
+  check(value, [], 0, isEmptied);
 }
 
 /**
  * Throws if a value would lose a part. Returns whether it contains a `bigint`.
  * @param path Starts with the keys of the value. Later items are left from other parts.
  */
-function check(given: unknown, path: (string | number)[], depth: number): boolean {
+function check(given: unknown, path: (string | number)[], depth: number, loses: typeof isLost): boolean {
   if (typeof given === "string" || typeof given === "boolean" || Number.isFinite(given)) return false;
   const key = depth === 0 ? "" : path[depth - 1];
   const toJSON = (given as Date | undefined)?.toJSON;
   const value: unknown = typeof toJSON !== "function" ? given : isDate(given) ? +given : toJSON.call(given, `${key}`);
-  if (isLost(value, typeof key === "number"))
+  if (loses(value, typeof key === "number"))
     throw misfitError({ path: path.slice(0, depth), problem: mustBe("a value that JSON can hold", value) });
   if (typeof value !== "object" || value === null) return typeof value === "bigint";
   checkValueDepth(depth);
@@ -33,7 +38,7 @@ function check(given: unknown, path: (string | number)[], depth: number): boolea
   if (Array.isArray(value)) {
     for (let i = 0; i < value.length; i++) {
       path[depth] = i;
-      if (check(value[i], path, depth + 1)) hasBigint = true;
+      if (check(value[i], path, depth + 1, loses)) hasBigint = true;
     }
   } else {
     for (const name in value) {
@@ -41,7 +46,7 @@ function check(given: unknown, path: (string | number)[], depth: number): boolea
       if (typeof part === "string" || typeof part === "boolean" || Number.isFinite(part)) continue;
       if (!Object.hasOwn(value, name)) continue;
       path[depth] = name;
-      if (check(part, path, depth + 1)) hasBigint = true;
+      if (check(part, path, depth + 1, loses)) hasBigint = true;
     }
   }
   return hasBigint;
@@ -51,7 +56,12 @@ function isLost(value: unknown, isItem: boolean): boolean {
   if (typeof value === "number") return !Number.isFinite(value);
   // JSON leaves out a field with such a value, but writes `null` for an item.
   if (typeof value !== "object") return isItem && /undefined|function|symbol/.test(typeof value);
-  if (value === null || Array.isArray(value) || value.constructor === Object || isBytes(value)) return false;
+  return isEmptied(value);
+}
+
+function isEmptied(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(value) || value.constructor === Object || isBytes(value)) return false;
   const name = classOf(value);
   if (value instanceof Error || /^(Set|Map|Error)$/.test(name)) return true;
   if (Object.keys(value).length > 0 || /^(Number|Boolean|String)$/.test(name)) return false;

@@ -1,0 +1,10 @@
+import { expect, it } from "vitest";
+import { checkNothingEmptied } from "./lossless-json.ts";
+
+it.each([new Set([1]), new Map(), /a/, new Error("x"), Promise.resolve()])("finds %s, which JSON would empty", (b) => {
+  expect(() => checkNothingEmptied({ n: Number.NaN, a: [1, { b }] })).toThrow(/^a\.1\.b must be/);
+});
+
+it("accepts what JSON turns into null", () => {
+  expect(() => checkNothingEmptied({ a: [Number.NaN, 1 / 0, undefined, new Date("")], b: 1n })).not.toThrow();
+});
