@@ -60,3 +60,68 @@ describe("the key function of a topic", () => {
     expect(await keysIn(t, "a")).toEqual([`${MASKED} k ${MASKED}`]);
   });
 });
+
+describe("a key function that reads", () => {
+  const Part = z.object({ id: z.string(), region: z.string().optional() });
+  const Row = z.object({
+    id: z.string(),
+    region: z.string().optional(),
+    blank: z
+      .string()
+      .optional()
+      .transform((text) => text || undefined),
+    none: z
+      .string()
+      .nullish()
+      .transform((text) => text ?? undefined),
+    frozen: z.object({ part: Part }).readonly(),
+    parts: z.array(Part),
+    byName: z.map(z.string(), Part),
+    at: z.date(),
+  });
+  const part = { id: "p", tenant: "t2" };
+  const row = {
+    ...{ id: "7", tenant: "t1", missing: undefined, blank: "", none: null, at: new Date(5) },
+    ...{ frozen: { part }, parts: [{ id: "z", region: "eu" }, part], byName: new Map([["a", part]]) },
+  };
+  class Order {
+    id = "7";
+    get tenant() {
+      return "t1";
+    }
+  }
+
+  it.each([
+    ["in a text", (value) => `${value.tenant}/${value.id}`],
+    ["by destructuring", ({ tenant = "none" }) => tenant],
+    ["with ??", (value) => value.tenant ?? value.id],
+    ["in a frozen object", (value) => `${value.frozen.part.tenant}`],
+    ["in an array", (value) => value.parts.map(({ tenant }) => tenant).join()],
+    ["in a Map", (value) => `${value.byName.get("a").tenant}`],
+  ])("a stripped field %s rejects the send", async (_, key) => {
+    await using t = await start();
+    const sending = t.client.send(defineTopic("a", { schema: jsonSchema(Row), key }), row);
+    const message = expect.stringContaining("it reads tenant, which the schema strips; add that field");
+    await expect(sending).rejects.toMatchObject({ code: "InvalidMessage", message });
+  });
+
+  it("a stripped getter of a class rejects the send", async () => {
+    await using t = await start();
+    const topic = defineTopic("a", { schema: jsonSchema(Part), key: (value) => value.tenant ?? value.id });
+    await expect(t.client.send(topic, new Order())).rejects.toThrow("it reads tenant");
+    await t.client.send(topic, { id: "8" });
+    expect(await keysIn(t, "a")).toEqual(["8"]);
+  });
+
+  it.each([
+    ["an optional field that was not given", (value) => value.region ?? value.missing ?? value.id, "7"],
+    ["fields that the validator has cleared", (value) => value.blank ?? value.none ?? value.id, "7"],
+    ["a sorted array", ({ parts }) => parts.sort((a, b) => a.id.localeCompare(b.id))[0].region ?? "none", "none"],
+    ["a date and a Map", ({ at, byName }) => `${at.getTime()} ${byName.get("a").id}`, "5 p"],
+    ["all stored fields", ({ frozen }) => JSON.stringify(frozen), '{"part":{"id":"p"}}'],
+  ])("%s gives its key beside a stripped field", async (_, key, expected) => {
+    await using t = await start();
+    await t.client.send(defineTopic("a", { schema: jsonSchema(Row), key }), row);
+    expect(await keysIn(t, "a")).toEqual([expected]);
+  });
+});

@@ -33,6 +33,7 @@ import type { Validation } from "./search.ts";
 import type { Shape } from "./shape.ts";
 import { type ShapedText, shapedText } from "./shaped-text.ts";
 import { issuesError, pathOf, validate } from "./standard-validator.ts";
+import { rejectingStripped } from "./stripped-fields.ts";
 import { describes } from "./topic-writing.ts";
 import {
   hasTransform,
@@ -52,6 +53,8 @@ interface Written {
   readonly stored: unknown;
   /** Whether the JSON was written without the definition, so that it can break the definition. */
   readonly isUntyped?: boolean;
+  /** Whether the value is sure to have all fields of the input. */
+  readonly isWhole?: boolean;
 }
 
 /** The results of transforms, and the paths at which a consumer would get something else with them. */
@@ -114,19 +117,19 @@ export class ValidatedWriter {
    * Returns the JSON of the validated value. Throws unless a consumer gets the validated value back, and the JSON fits
    * the definition.
    * @param remember Returns a function that gives a value back as it is now, because a transform can change its argument.
-   * @param out Gets the value that the JSON is written from.
+   * @param out Gets the value that the JSON is written from. Reading a stripped field of it throws.
    */
   write(value: unknown, remember?: (value: unknown, shape: Shape) => () => unknown, out?: { value: unknown }): string {
     const recall = this.#canChangeInput && remember?.(value, this.#reader.shape);
     const result = validate(this.#reader.validator, value);
     if (result.issues !== undefined) throw issuesError(result.issues);
     const input = recall ? recall() : value;
-    const { text, stored, isUntyped } = this.#written(input, result.value);
+    const { text, stored, isUntyped, isWhole } = this.#written(input, result.value);
     const kept = stored === result.value ? undefined : this.#keptInputs(stored, result.value);
     if (kept?.length) throw keptError([...new Set(kept)]);
     // This error shows the value, so the check for secrets comes first.
     if (isUntyped) new JsonConversion("relay").whole(this.#origin.writer, parseValue(text));
-    if (out !== undefined) out.value = stored;
+    if (out !== undefined) out.value = isWhole ? stored : rejectingStripped(stored, value, result.value);
     return inLayoutOf(this.#origin.dialect, text);
   }
 
@@ -136,7 +139,7 @@ export class ValidatedWriter {
       const withResults = this.#isSame && this.#resultText(input, validated, true);
       if (withResults) return withResults;
       const text = this.#quickText(stored);
-      if (text) return { text, stored };
+      if (text) return { text, stored, isWhole: true };
     }
     const reversed = new Set<string>();
     let reported: Misfit | undefined;

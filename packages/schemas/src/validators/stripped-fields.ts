@@ -1,0 +1,35 @@
+type Fields = Record<PropertyKey, unknown>;
+
+/**
+ * Returns a view of a stored value that throws if the application reads a field that only the given value has. A `key`
+ * function would get `undefined` for such a field, and so give unrelated messages the same key.
+ * @param validated The validator's result. A field that is `undefined` there is known to the validator, and only empty.
+ */
+export function rejectingStripped(stored: unknown, given: unknown, validated?: unknown): unknown {
+  if (stored === given || !hasParts(stored) || !hasParts(given)) return stored;
+  const result: Fields = Object(validated);
+  if (Array.isArray(stored)) return stored.map((item, i) => rejectingStripped(item, given[i], result[i]));
+  if (stored instanceof Set || stored instanceof Map) {
+    const items = rejectingStripped(itemsOf(stored), itemsOf(given), itemsOf(result));
+    return new (stored.constructor as SetConstructor)(items as unknown[]);
+  }
+  // An instance of a class can have private fields, which a proxy lacks.
+  if (stored.constructor !== Object) return stored;
+  const get = (fields: Fields, name: string | symbol): unknown => {
+    const part = given[name];
+    if (name in fields) return rejectingStripped(fields[name], part, result[name]);
+    const isEmptied = name in result && result[name] === undefined;
+    if (part === undefined || typeof part === "function" || isEmptied) return undefined;
+    throw new TypeError(`it reads ${String(name)}, which the schema strips; add that field to the schema`);
+  };
+  // The target is a copy, because a proxy must return the very fields of a frozen object.
+  return new Proxy({ ...stored }, { get });
+}
+
+function hasParts(value: unknown): value is Fields {
+  return typeof value === "object" && value !== null;
+}
+
+function itemsOf(collection: object): unknown[] {
+  return Array.from(collection as Iterable<unknown>);
+}
