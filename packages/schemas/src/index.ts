@@ -81,6 +81,7 @@ export { negotiate, type Role, type Verdict, type Version } from "./validators/n
 export type { PayloadOrigin } from "./validators/payload.ts";
 export type { Shape } from "./validators/shape.ts";
 export type { StandardValidator } from "./validators/standard-validator.ts";
+export { rejectingStripped } from "./validators/stripped-fields.ts";
 export { extendedDefinition, type TopicDefinition } from "./validators/topic-writing.ts";
 export { ValidatedReader } from "./validators/validated-reader.ts";
 export { ValidatedWriter } from "./validators/validated-writer.ts";

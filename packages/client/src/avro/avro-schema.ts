@@ -1,4 +1,5 @@
 import { avroDecoder, avroEncoder, namesOf, ProgramNotation, typesIn } from "@pulsewire/schemas";
+import { encoder } from "../kit/text-codec.ts";
 import { checkOptions, oneOf, trueOrFalse } from "../options/check-options.ts";
 import { definedType, definitionText } from "../schema/definition.ts";
 import type { Schema, SchemaReader } from "../schema/schema.ts";
@@ -51,7 +52,7 @@ export function avroSchema<T>(definition: object | string, options: AvroSchemaOp
   const own = { decode: avroDecoder(type, notation) } as SchemaReader<T>;
   return {
     info: { name: "", type: "AVRO", schema: new TextEncoder().encode(text), properties },
-    encode: avroEncoder(type, notation),
+    encode: encoder(avroEncoder(type, notation)),
     decode: own.decode,
     readerFor(writer: SchemaInfo | undefined): SchemaReader<T> {
       if (writer === undefined || writer.type === "BYTES" || new TextDecoder().decode(writer.schema) === text)

@@ -21,14 +21,41 @@ export interface Stored {
 /** Does the work of an `encode` function, and can leave the payload as text. */
 type Writer<T> = (value: T, stored?: Stored) => string | Uint8Array;
 
-/** Other copies of this package use the same key. */
+/** A call of an `encode` that `encoder` has made. */
+export interface EncoderCall extends Stored {
+  readonly given: unknown;
+  data?: Uint8Array;
+}
+
+/** Other copies of this package use the same keys. */
 const WRITER: unique symbol = Symbol.for("pulsewire.writer");
+const CALLS: unique symbol = Symbol.for("pulsewire.encoderCalls");
+/** Has a list only during `recordingCalls`, which is synchronous. */
+const shared = globalThis as { [CALLS]?: EncoderCall[] | undefined };
 const utf8 = new TextEncoder();
 
 /** Returns the `encode` of a schema, which writes text as UTF-8. */
 export function encoder<T>(write: Writer<T>): (value: T) => Uint8Array {
-  const encode = (value: T): Uint8Array => bytesOf(write(value));
+  const encode = (value: T): Uint8Array => {
+    const calls = shared[CALLS];
+    if (calls === undefined) return bytesOf(write(value));
+    const call: EncoderCall = { given: value, value };
+    call.data = bytesOf(write(value, call));
+    calls.push(call);
+    return call.data;
+  };
   return Object.defineProperty(encode, WRITER, { value: { encode, write } });
+}
+
+/** Runs an application's `encode`, and adds its calls of this package's `encode` functions to a list. */
+export function recordingCalls<R>(calls: EncoderCall[], encode: () => R): R {
+  const outer = shared[CALLS];
+  shared[CALLS] = calls;
+  try {
+    return encode();
+  } finally {
+    shared[CALLS] = outer;
+  }
 }
 
 /** Returns the writer of an `encode`, if it has one. A spy can copy the property, but must still be called. */

@@ -1,7 +1,7 @@
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, SchemaError, textOf } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
-import { bytesOf, isTextDecoder, type Stored, writerOf } from "../kit/text-codec.ts";
+import { bytesOf, isTextDecoder, type Stored } from "../kit/text-codec.ts";
 import {
   copyOfMessage,
   keepData,
@@ -13,6 +13,7 @@ import { describe } from "../options/check-options.ts";
 import { checkSchema } from "../schema/check-schema.ts";
 import { inputOf } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
+import { writeValue } from "../schema/write-value.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";
 
@@ -198,10 +199,8 @@ export class ValueWriter {
 
   #encode(schema: Schema<never, unknown>, value: unknown, stored?: Stored): Uint8Array | string | null {
     try {
-      const write = writerOf(schema.encode);
-      if (write === undefined) return schema.encode(value as never);
-      const data = write(value as never, stored);
-      return this.#keepsText ? data : bytesOf(data);
+      const data = writeValue(schema, value, stored);
+      return this.#keepsText || data === null ? data : bytesOf(data);
     } catch (error) {
       if (error instanceof SchemaError) throw error;
       const type = schema.info?.type ?? (isTextDecoder(schema.decode) ? "JSON" : "BYTES");

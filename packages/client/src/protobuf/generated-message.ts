@@ -11,7 +11,7 @@ import {
 } from "@bufbuild/protobuf";
 import { FileDescriptorSetSchema, isWrapperDesc } from "@bufbuild/protobuf/wkt";
 import { isBytes, toBase64 } from "@pulsewire/runtime";
-import type { Schema } from "../schema/schema.ts";
+import type { SchemaReader } from "../schema/schema.ts";
 import { DEPTH_MAX, type Plain, type ScalarType } from "./message-type.ts";
 import { checkDepth, unknownField } from "./protobuf-value.ts";
 import type { ProtobufNativeDefinition } from "./registered-type.ts";
@@ -59,7 +59,9 @@ export function generatedDefinition(type: GeneratedMessage<unknown>): ProtobufNa
   };
 }
 
-export function generatedCodec(type: GeneratedMessage<unknown>): Pick<Schema<unknown>, "encode" | "decode"> {
+export function generatedCodec(
+  type: GeneratedMessage<unknown>,
+): SchemaReader<unknown> & { encode(value: unknown): Uint8Array } {
   const desc = type as DescMessage;
   return {
     encode(value) {

@@ -1,5 +1,7 @@
 // What the two entries share.
+
 import { InvalidConfigurationError } from "../errors/errors.ts";
+import { encoder } from "../kit/text-codec.ts";
 import type { SchemaFormat } from "../schema/auto-schemas.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { SchemaInfo, SchemaTypeName } from "../schema/schema-info.ts";
@@ -18,7 +20,11 @@ export interface ProtobufSchemaOptions {
   definition?: object;
 }
 
-type Codec = Pick<Schema<unknown>, "encode" | "decode">;
+interface Codec {
+  encode(value: unknown): Uint8Array;
+  decode(data: Uint8Array): unknown;
+}
+
 export type Source = GeneratedMessage<unknown> | ProtobufNativeDefinition | string;
 
 export function plainCodec(type: MessageType): Codec {
@@ -43,7 +49,8 @@ export function codecOf(source: Source, naming: Naming): Codec {
 export function nativeSchema(source: Source, codec: Codec): Schema<unknown> {
   return {
     info: infoOf("PROTOBUF_NATIVE", definitionOf(source)),
-    ...codec,
+    encode: encoder(codec.encode),
+    decode: codec.decode,
     readerFor(writer) {
       // Only check that the writer's schema is valid. This type can read messages of any version, because Protobuf
       // identifies fields by number.
@@ -58,7 +65,8 @@ export function olderSchema(
   codec: Codec,
   { definition, namespace }: ProtobufSchemaOptions,
 ): Schema<unknown> {
-  return { info: infoOf("PROTOBUF", JSON.stringify(definition ?? avroOfProtobuf(type, namespace ?? ""))), ...codec };
+  const info = infoOf("PROTOBUF", JSON.stringify(definition ?? avroOfProtobuf(type, namespace ?? "")));
+  return { info, encode: encoder(codec.encode), decode: codec.decode };
 }
 
 export function generatedOlderSchema(type: GeneratedMessage<unknown>, options: ProtobufSchemaOptions): Schema<unknown> {

@@ -1,7 +1,7 @@
 import { joinLengthPrefixed, splitLengthPrefixed } from "@pulsewire/protocol";
 import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, reasonOf, SchemaError } from "../errors/errors.ts";
-import { bytesOf, encoder, type Stored, writerOf } from "../kit/text-codec.ts";
+import { bytesOf, encoder, type Stored } from "../kit/text-codec.ts";
 import { checkOptions, oneOf } from "../options/check-options.ts";
 import { checkSchema } from "./check-schema.ts";
 import {
@@ -16,6 +16,7 @@ import {
 } from "./negotiator.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import { isSchemaTypeName, type SchemaInfo } from "./schema-info.ts";
+import { writeValue } from "./write-value.ts";
 
 /** A pair of a key and a value, sent as one message. */
 export interface KeyValue<K, V> {
@@ -141,10 +142,10 @@ function inlineSchema<K, V, KR, VR>(
     info: keyValueInfo(key.info, value.info, "INLINE"),
     encode: encoder((pair: KeyValue<K, V>, stored) => {
       checkPair(pair);
-      const storedKey: Stored = { value: pair.key };
-      const storedValue: Stored = { value: pair.value };
+      const storedKey = stored && { value: pair.key };
+      const storedValue = stored && { value: pair.value };
       const parts = [encodePart("key", key, pair.key, storedKey), encodePart("value", value, pair.value, storedValue)];
-      if (stored !== undefined) stored.value = { key: storedKey.value, value: storedValue.value };
+      if (stored !== undefined) stored.value = { key: storedKey?.value, value: storedValue?.value };
       return joinLengthPrefixed(parts);
     }),
     ...keyValueReader(key, value, false),
@@ -215,8 +216,8 @@ function encodePart<T>(
 ): Uint8Array | null {
   if (part === null) return null;
   try {
-    const write = writerOf(schema.encode);
-    return write === undefined ? schema.encode(part) : bytesOf(write(part as never, stored));
+    const data = writeValue(schema, part, stored);
+    return data === null ? null : bytesOf(data);
   } catch (error) {
     throw new TypeError(`${name}: ${reasonOf(error)}`, { cause: error });
   }

@@ -1,3 +1,4 @@
+import { encoder } from "../kit/text-codec.ts";
 import { describe } from "../options/check-options.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaTypeName } from "./schema-info.ts";
@@ -11,7 +12,7 @@ interface ByteForm<T> {
 
 /** Returns a schema without a definition. `name` is the name that Pulsar's own clients register. */
 export function primitive<T>(type: SchemaTypeName, name: string, form: ByteForm<T>): Schema<T> {
-  return { info: { name, type, schema: NOTHING, properties: {} }, ...form };
+  return { info: { name, type, schema: NOTHING, properties: {} }, encode: encoder(form.encode), decode: form.decode };
 }
 
 interface FixedForm<T> {
