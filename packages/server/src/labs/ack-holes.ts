@@ -6,7 +6,7 @@ import { createLab, type Lab } from "./run-lab.ts";
 import { numberOf, receiveMany } from "./traffic.ts";
 
 const TOPIC = "persistent://public/default/orders";
-/** The default of `managedLedgerMaxUnackedRangesToPersist`. */
+/** Pulsar 4's default of `managedLedgerMaxUnackedRangesToPersist`. */
 const STORED_RANGES = 10_000;
 const BEYOND = 100;
 const MESSAGES = 2 * (STORED_RANGES + BEYOND);
@@ -37,7 +37,7 @@ export const ackHoles: Lab = createLab<LabCluster, State>({
     { name: "pulsar_subscription_back_log", meaning: "unacknowledged messages" },
     { name: "pulsar_out_messages_total", meaning: "messages delivered since the broker loaded the topic" },
   ],
-  start: (logger) => LabCluster.start({ logger }),
+  start: (logger) => LabCluster.start({ logger, settings: { managedLedgerMaxUnackedRangesToPersist: STORED_RANGES } }),
   async prepare(cluster) {
     const options = { topic: TOPIC, subscription: "billing", type: "Shared", acknowledgmentGroupTimeMs: 0 } as const;
     const consumer = await cluster.client.subscribe(options);

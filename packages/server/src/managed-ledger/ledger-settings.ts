@@ -16,7 +16,7 @@ const DEFAULTS: ManagedLedgerSettings = {
   retentionMs: 0,
   retentionBytes: 0,
   clockLeadMs: undefined,
-  maxRangesToPersist: 10_000,
+  maxRangesToPersist: Number.POSITIVE_INFINITY,
   persistsAcksByLedger: false,
   cursorPersistIntervalMs: 1_000,
   cursorFlushMs: 0,

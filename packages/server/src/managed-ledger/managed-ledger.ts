@@ -360,7 +360,7 @@ export interface ManagedLedgerOptions {
   clockLeadMs?: (() => number) | undefined;
   /**
    * Maximum number of acknowledged ranges to store per cursor (`managedLedgerMaxUnackedRangesToPersist`). Default:
-   * 10,000.
+   * all.
    */
   maxRangesToPersist?: number;
   /** Whether `maxRangesToPersist` counts entries and applies only between ledgers, as in Pulsar 4. Default: false. */

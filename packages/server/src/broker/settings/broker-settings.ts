@@ -191,7 +191,8 @@ export interface BrokerSettings
   /** Minutes after which a topic continues in a new ledger. Default: 240. */
   managedLedgerMaxLedgerRolloverTimeMinutes: number;
   /**
-   * Maximum number of ranges of individually acknowledged messages that are stored per subscription. Default: 10,000.
+   * Maximum number of ranges of individually acknowledged messages that are stored per subscription.
+   * Default: 2,147,483,647, which stores all (Pulsar 4.2: 10,000).
    */
   managedLedgerMaxUnackedRangesToPersist: number;
   /**
@@ -296,7 +297,7 @@ export const BROKER_SETTINGS: SettingTable<BrokerSettings> = {
   managedLedgerMaxSizePerLedgerMbytes: [positive, 2048],
   managedLedgerMinLedgerRolloverTimeMinutes: [count, 10],
   managedLedgerMaxLedgerRolloverTimeMinutes: [positive, 240],
-  managedLedgerMaxUnackedRangesToPersist: [positive, 10_000],
+  managedLedgerMaxUnackedRangesToPersist: [positive, INT_MAX],
   managedLedgerPersistIndividualAckAsLongArray: [flag, false],
   managedLedgerDefaultMarkDeleteRateLimit: [{ kind: "number", min: 0, max: INT_MAX }, 1],
   managedLedgerCursorMaxEntriesPerLedger: [positive, 50_000],
