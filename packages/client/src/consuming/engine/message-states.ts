@@ -228,7 +228,7 @@ export class MessageStates implements MessageSink {
   claim(message: ReceivedMessage, processor: Processor, awaitsKey: boolean, mayStart: (loan: Loan) => boolean): Loan {
     const loan = this.#loanOf(message);
     loan.processor = processor;
-    const isKept = loan.failure?.keeper === processor && this.failures.remainingMs(loan) > 0;
+    const isKept = this.failures.remainingMs(loan) > 0;
     // `deliver` has already applied the delay of a retry letter.
     const isDelayed =
       processor.awaitsDelays && message.entry.metadata.deliverAtTime !== undefined && !this.partition.isRetryTopic;

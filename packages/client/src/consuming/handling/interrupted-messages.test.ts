@@ -121,8 +121,8 @@ it("a handler that fails while the consumer drains does not delay closing", asyn
   expect(await isSettled(closing)).toBe(true);
 });
 
-it("a message whose handler fails after run was stopped is received by the next run", async () => {
-  const f = await start({ type: "Exclusive" });
+it("a message whose handler fails after run was stopped keeps its delay in the next run", async () => {
+  const f = await start({ type: "Exclusive", negativeAckRedeliveryDelayMs: 5000 });
   const stopping = new AbortController();
   const gate = deferred<void>();
   const first = f.consumer.run(() => gate.promise.then(raise), { signal: stopping.signal });
@@ -134,8 +134,39 @@ it("a message whose handler fails after run was stopped is received by the next 
   await first;
   const started: string[] = [];
   void f.consumer.run((message) => started.push(message.text()));
-  await f.settle();
+  await f.clock.advance(4999);
+  expect(started).toEqual([]);
+  await f.clock.advance(1);
   expect(started).toEqual(["a"]);
+});
+
+it.each([
+  ["run", {}, ["b1", "a1", "a2"]],
+  ["runBatches", {}, ["b1", "a1", "a2"]],
+  ["run", { orderedByKey: false }, ["a2", "b1", "a1"]],
+] as const)("a retry keeps its delay and its attempts over restarts of %s with %j", async (call, options, order) => {
+  const f = await start({ type: "Key_Shared", negativeAckRedeliveryDelayMs: 5000 });
+  const failing = new AbortController();
+  const first = f.consumer.run(raise, { signal: failing.signal });
+  await f.settle();
+  const deliver = (entryId, text) => f.broker.deliver({ entryId, texts: [text], metadata: { partitionKey: text[0] } });
+  deliver(0, "a1");
+  await f.clock.advance(1000);
+  failing.abort();
+  await first;
+  deliver(1, "a2");
+  deliver(2, "b1");
+  const started: string[] = [];
+  const handler = (given) => void started.push(...[given].flat().map((message) => message.text()));
+  for (const ms of [1000, 1000, 1999, 500]) {
+    expect(started).not.toContain("a1");
+    const stopping = new AbortController();
+    const running = f.consumer[call](handler, { ...options, signal: stopping.signal });
+    await f.clock.advance(ms);
+    stopping.abort();
+    await running;
+  }
+  expect(started).toEqual(order);
 });
 
 it("a message that is being processed during a seek is processed again", async () => {
@@ -169,7 +200,7 @@ it("messages that wait for a retry are received in order after run was stopped",
   await first;
   const started: string[] = [];
   void f.consumer.run((message) => started.push(message.text()));
-  await f.settle();
+  await f.clock.advance(4900);
   expect(started).toEqual(["m0", "m1", "m2", "m3"]);
 });
 
