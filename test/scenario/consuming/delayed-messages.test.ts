@@ -127,3 +127,23 @@ it.each([
     expect.arrayContaining(["delay-ignored"]),
   ]);
 });
+
+describe("delayed messages of a key", () => {
+  const range = (length) => Array.from({ length }, (_, i) => i);
+
+  it.each([
+    ["run", (consumer, got) => consumer.run((message) => void got.push(+message.text()), { concurrency: 3 })],
+    ["runBatches", (consumer, got) => consumer.runBatches((all) => void got.push(...all.map((one) => +one.text())))],
+  ])("start in %s by their times, and with equal times in the order of the topic", async (_, run) => {
+    await using s = await startLogged();
+    const { clock } = s.t.clientOptions.runtime;
+    const got = [];
+    void run(await s.client.subscribe({ topic, subscription: "s" }), got);
+    const startMs = clock.now();
+    for (const i of range(60)) {
+      await s.client.send(topic, `${i}`, { key: "k", deliverAt: startMs + DELAY_MS * (3 - (i % 3)) });
+    }
+    await s.t.time.advance(4 * DELAY_MS);
+    expect(got).toEqual(range(60).sort((a, b) => (b % 3) - (a % 3)));
+  });
+});

@@ -48,6 +48,8 @@ export class Loans {
   history: DeliveryHistory = new DeliveryHistory();
   /** The ack timeout or the delay of each message, depending on its stage. The key of an ended loan is its position. */
   readonly timers: DelayQueue<Loan | string, Loan>;
+  /** The delayed messages that wait in a processor, by date. A delay from an imprecise clock would mix up equal dates. */
+  readonly scheduled: DelayQueue<Loan, Loan>;
   /** The claimed messages that wait, in the order of the receiver queue. */
   readonly claimed: ClaimedLoans = new ClaimedLoans();
   /** Failed messages whose cumulative acknowledgements were undone. No later message may overtake them. */
@@ -75,7 +77,12 @@ export class Loans {
     this.parts = parts;
     this.#firstLife = partition.life;
     this.table = new LoanTable(redelivery.isPossible);
-    this.timers = new DelayQueue(parts.context.runtime.clock, onDue);
+    const { clock } = parts.context.runtime;
+    this.timers = new DelayQueue(clock, onDue);
+    this.scheduled = new DelayQueue(
+      { monotonicMs: () => clock.now(), setTimer: (ms, due) => clock.setTimer(ms, due) },
+      onDue,
+    );
     this.isShared = isShared(options.type);
     this.canRedeliver = redelivery.isPossible && !options.isReader;
     this.comesAgain = this.canRedeliver && options.durable;
@@ -129,6 +136,7 @@ export class Loans {
     if (stage === "claimed") this.claimed.add(loan);
     else if (previous === "claimed") this.claimed.delete(loan);
     if (this.timers.size > 0) this.timers.delete(loan);
+    if (previous === "early") this.scheduled.delete(loan);
     if (this.timesOut) this.startTimeout(loan);
     this.charge(loan);
     if (loan.isOver) this.table.delete(loan);

@@ -19,6 +19,9 @@ import { SubscriptionWatch } from "./subscription-watch.ts";
 import { TransactionMembers } from "./transaction-members.ts";
 import type { Engine, Reservation } from "./way-in.ts";
 
+/** Time in ms by which a sender's clock can be ahead before its delivery times are corrected, which can reorder equal ones. */
+const CLOCKS_APART_MS = 1000;
+
 /** Returns the states of the messages of a message's partition. */
 export function statesOf(message: ReceivedMessage): MessageStates {
   return statesIn(message.entry.owner);
@@ -229,17 +232,28 @@ export class MessageStates implements MessageSink {
     const loan = this.#loanOf(message);
     loan.processor = processor;
     const isKept = this.failures.remainingMs(loan) > 0;
-    // `deliver` has already applied the delay of a retry letter.
-    const isDelayed =
-      processor.awaitsDelays && message.entry.metadata.deliverAtTime !== undefined && !this.partition.isRetryTopic;
-    const delayMs = isDelayed ? remainingDelayMs(message, this.#parts.context.runtime.clock.now()) : 0;
-    if (isKept || delayMs > 0) {
+    const dateMs = processor.awaitsDelays && !isKept ? this.#awaitedDateOf(message) : undefined;
+    if (isKept || dateMs !== undefined) {
       this.#parts.inbox.queue.unclaim(message);
       this.#holdsBack ||= !isKept;
-      this.#resumeDelay(loan, isKept ? "waiting" : "early", delayMs);
+      loan.link(message.again(message.redeliveryCount));
+      if (dateMs === undefined) this.failures.wait(loan, "waiting", this.failures.remainingMs(loan));
+      else this.failures.schedule(loan, dateMs);
       this.partition.skipped(1);
     } else if (awaitsKey || !mayStart(loan)) this.#loans.enter(loan, "claimed");
     return loan;
+  }
+
+  /** Returns the date that a delayed message has to wait for, if any. */
+  #awaitedDateOf(message: ReceivedMessage): number | undefined {
+    const { deliverAtTime, publishTime } = message.entry.metadata;
+    // `deliver` has already applied the delay of a retry letter.
+    if (deliverAtTime === undefined || this.partition.isRetryTopic) return undefined;
+    const nowMs = this.#parts.context.runtime.clock.now();
+    const delayMs = remainingDelayMs(message, nowMs);
+    const dateMs = publishTime - nowMs > CLOCKS_APART_MS ? nowMs + delayMs : deliverAtTime;
+    // A message that is due still follows earlier ones whose timer is late.
+    return delayMs > 0 || this.#loans.scheduled.firstDueMs <= Math.min(dateMs, nowMs) ? dateMs : undefined;
   }
 
   /** Assigns a received message to a processor that starts it later. Releases the reservation if it cannot wait in it. */
@@ -609,7 +623,7 @@ export class MessageStates implements MessageSink {
    * the application has yet to get or to finish. A drain or a lost connection releases held messages, so their loans prove nothing.
    */
   #coveredOneByOne(place: AckPlace): AckPlace[] | undefined {
-    const { table, timers } = this.#loans;
+    const { table, timers, scheduled } = this.#loans;
     const isBefore = (one: AckPlace): boolean => comparePlaces(one, place) < 0;
     if (this.#isHolding || this.#hasPassed(place)) {
       const own = table.get(place)?.attempt;
@@ -619,7 +633,8 @@ export class MessageStates implements MessageSink {
       const isCovered = (loan: Loan | undefined): boolean => loan === undefined || !isRunning(loan);
       return [...table.unsettledPlaces().filter((one) => isBefore(one) && isCovered(table.get(one))), place];
     }
-    const hasEarly = timers.size > 0 && table.all().some((loan) => loan.stage === "early" && isBefore(loan.place));
+    const hasEarly =
+      timers.size + scheduled.size > 0 && table.all().some((loan) => loan.stage === "early" && isBefore(loan.place));
     if (!hasEarly && !this.partition.acknowledger.splitsMessage(place)) return undefined;
     const failed = table.all().flatMap((loan) => (loan.stage === "waiting" ? [loan.place] : []));
     return [...[...table.unsettledPlaces(), ...failed].filter(isBefore), place];

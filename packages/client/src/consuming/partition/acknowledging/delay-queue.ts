@@ -7,6 +7,9 @@ interface Delayed<K, T> {
   readonly item: T;
 }
 
+/** The time in which items are due, and its timers. */
+type DelayClock = Pick<Clock, "monotonicMs" | "setTimer">;
+
 /** Number of removed items that stay in the heap before it is rebuilt. */
 const REMOVED_MAX = 64;
 
@@ -15,7 +18,7 @@ const REMOVED_MAX = 64;
  * are due together. Uses a single timer, and a heap, so adding and removing is fast even with many items.
  */
 export class DelayQueue<K, T> {
-  readonly #clock: Clock;
+  readonly #clock: DelayClock;
   readonly #onDue: (items: T[]) => void;
   readonly #heap = new Heap<Delayed<K, T>>(before);
   readonly #byKey = new Map<K, Delayed<K, T>>();
@@ -23,7 +26,7 @@ export class DelayQueue<K, T> {
   #timer: Timer | undefined;
   #timerDueMs = 0;
 
-  constructor(clock: Clock, onDue: (items: T[]) => void) {
+  constructor(clock: DelayClock, onDue: (items: T[]) => void) {
     this.#clock = clock;
     this.#onDue = onDue;
   }
@@ -37,13 +40,23 @@ export class DelayQueue<K, T> {
     return this.#heap.size;
   }
 
+  /** No item is due before this time. */
+  get firstDueMs(): number {
+    return this.#heap.peek()?.dueMs ?? Number.POSITIVE_INFINITY;
+  }
+
   has(key: K): boolean {
     return this.#byKey.has(key);
   }
 
   /** Adds an item, which replaces any item with the same key. */
   add(key: K, delayMs: number, item: T): void {
-    const delayed = { dueMs: this.#clock.monotonicMs() + delayMs, order: this.#order++, key, item };
+    this.addAt(key, this.#clock.monotonicMs() + delayMs, item);
+  }
+
+  /** Same as `add`, with a time of the clock. Items with equal times keep their order. */
+  addAt(key: K, dueMs: number, item: T): void {
+    const delayed = { dueMs, order: this.#order++, key, item };
     this.#byKey.set(key, delayed);
     this.#heap.push(delayed);
     this.#compact();
