@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { Message } from "../messages/message.ts";
 import { acks, redelivered, start, take, type WithConsumer } from "../testing/consumer-fixture.ts";
-import { outcome } from "../testing/fixture.ts";
+import { isSettled, outcome } from "../testing/fixture.ts";
 import { coordinateTransactions } from "../testing/transaction-fixture.ts";
 
 const ACKNOWLEDGED = { error: ServerError.TransactionConflict, message: "message:1:0 already acked before." };
@@ -285,6 +285,58 @@ describe("a handler with a transaction", () => {
     // The first transaction only tests the coordinator, and the second one has sent the result twice.
     expect(f.broker.sent.map(({ body }) => body.txnidLeastBits)).toEqual([1, 1, 2]);
     expect([commits(f), f.broker.of(CommandType.ACK).map((ack) => ack.txnidLeastBits)]).toEqual([1, [2]]);
+  });
+
+  describe.each([
+    ["its handler", "run", false],
+    ["its batch", "runBatches", false],
+    ["its retry letter", "run", true],
+  ] as const)("that waits for the transaction of %s", (_, call, isLetter) => {
+    /** Delivers two messages. The returned function lets the coordinator answer. */
+    async function waiting() {
+      const f = await coordinated({ type: "Shared", retryEnable: true });
+      const requests = [];
+      const hold = () => f.broker.on(CommandType.NEW_TXN, (body, connection) => !!requests.push([body, connection]));
+      let calls = 0;
+      const handler = () => {
+        calls++;
+        hold();
+        throw new Error("on purpose");
+      };
+      void f.consumer[call](handler, { transaction: true });
+      await f.settle();
+      if (!isLetter) hold();
+      f.broker.deliver({ entryId: 0, texts: ["a", "b"] });
+      await f.clock.advance(5000);
+      const answer = () => {
+        const [[{ requestId }, connection]] = requests;
+        const body = { requestId, txnidMostBits: 0, txnidLeastBits: 77 };
+        connection.send({ type: CommandType.NEW_TXN_RESPONSE, body });
+        return f.clock.advance(10);
+      };
+      const ends = () => f.broker.of(CommandType.END_TXN).filter(({ txnidLeastBits }) => txnidLeastBits === 77);
+      return { ...f, answer, calls: () => calls, ends: () => ends().map(({ txnAction }) => txnAction) };
+    }
+
+    it.each([true, false])("does not hold a close with drain: %s, and aborts a late one", async (drain) => {
+      const f = await waiting();
+      const closed = f.consumer.close({ drain });
+      await f.clock.advance(1100);
+      expect(await isSettled(closed)).toBe(true);
+      if (drain) expect(await closed).toEqual({ drained: true });
+      await f.answer();
+      expect([f.ends(), f.calls(), acks(f)]).toEqual([[TxnAction.ABORT], isLetter ? 1 : 0, []]);
+    });
+
+    if (!isLetter) return;
+    it("commits it during a drain if the coordinator answers soon", async () => {
+      const f = await waiting();
+      const closed = f.consumer.close({ drain: true });
+      await f.clock.advance(900);
+      await f.answer();
+      await f.clock.advance(2000);
+      expect([f.ends(), await closed]).toEqual([[TxnAction.COMMIT], { drained: true }]);
+    });
   });
 
   it.each(["rejects", "ignores"])("uses up no attempts while the coordinator %s new transactions", async (what) => {

@@ -1,3 +1,6 @@
+import { deferred, ignoreFailure } from "@pulsewire/runtime";
+import type { ClientContext } from "../../context/client-context.ts";
+import { within } from "../../context/deadline.ts";
 import type { BeginTransaction, CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import { textOf } from "../../errors/errors.ts";
 import { UnavailableError } from "../../errors/unavailable-error.ts";
@@ -5,7 +8,11 @@ import type { Transaction } from "../../transactions/transaction.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 import { statesOf } from "./message-states.ts";
 
+/** Time in ms for which a consumer that is closing waits for a transaction to begin. A working coordinator needs less. */
+const CLOSING_BEGIN_MS = 1000;
+
 interface TransactionParts {
+  readonly context: ClientContext;
   readonly beginTransaction: BeginTransaction | undefined;
 }
 
@@ -30,6 +37,8 @@ export class HandlerTransactions {
   readonly #parts: TransactionParts;
   readonly #timeoutMs: number;
   readonly #workers: WorkersState;
+  /** For each transaction that has yet to begin, a function that limits the wait. `undefined` once the consumer closes. */
+  #beginning: Set<() => void> | undefined = new Set();
 
   constructor(parts: TransactionParts, timeoutMs: number, workers: WorkersState) {
     this.#parts = parts;
@@ -87,11 +96,30 @@ export class HandlerTransactions {
     }
   }
 
+  /** Limits each wait for a transaction to begin, so that a drain does not wait for the end of an outage. */
+  onClosing(): void {
+    for (const limit of this.#beginning ?? []) limit();
+    this.#beginning = undefined;
+  }
+
   async #begin(): Promise<CoordinatedTransaction> {
+    const { context, beginTransaction } = this.#parts;
+    const begun = (beginTransaction as BeginTransaction)(this.#timeoutMs);
+    const wait = deferred<CoordinatedTransaction>();
+    begun.then(wait.resolve, wait.reject);
+    const limit = async (): Promise<void> => {
+      if (await within(context.runtime.clock, CLOSING_BEGIN_MS, begun.catch(ignoreFailure))) return;
+      wait.reject(new Error("the coordinator does not answer"));
+      await begun.then((transaction) => transaction.abort()).catch(ignoreFailure);
+    };
+    if (this.#beginning === undefined) void limit();
+    else this.#beginning.add(limit);
     try {
-      return await (this.#parts.beginTransaction as BeginTransaction)(this.#timeoutMs);
+      return await wait.promise;
     } catch (cause) {
       throw new UnavailableError(`cannot start a transaction, retrying: ${textOf(cause)}`, { cause });
+    } finally {
+      this.#beginning?.delete(limit);
     }
   }
 }

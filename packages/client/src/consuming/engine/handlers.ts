@@ -152,12 +152,14 @@ export class Handlers implements Engine {
   /** Ends the turns of an outage. A drain gives their messages up, so later ones of their keys would pass them. */
   onDraining(): void {
     this.#workers?.outage.stop();
+    this.#workers?.transactions?.onClosing();
     for (const { outage } of this.#operators) outage.onLeaving();
   }
 
   /** Starts no more messages. A closed consumer ends a run normally. */
   end(error: PulsarError): void {
     this.#workers?.stop([], error.code === "AlreadyClosed" ? undefined : { error });
+    this.#workers?.transactions?.onClosing();
     for (const { slowCalls, outage } of this.#operators) {
       slowCalls.close();
       outage.onLeaving();
