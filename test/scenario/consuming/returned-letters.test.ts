@@ -128,6 +128,63 @@ describe("the retry topic of a consumer without retryEnable", () => {
     expect(consumer.hasReachedEndOfTopic).toBe(true);
   });
 
+  it.each(["Shared", "Key_Shared", "Failover"])("is read on %s once another worker has a letter", async (type) => {
+    await using s = await start("jobs mails");
+    const done = [];
+    const consumer = await s.subscribe({ topic: undefined, topics: ["jobs", "mails"], type });
+    void consumer.run((message) => void done.push(message.text()));
+    await s.t.time.advance(100_000);
+    await s.t.admin.topics.create("mails-s-DLQ");
+    await s.t.time.advance(30_000);
+    await s.giveBack("a", { from: full("mails"), retry: "mails-s-RETRY" });
+    await s.t.settle();
+    expect([done, (await s.topics()).sort()]).toEqual([["a"], ["jobs", "mails", "mails-s-DLQ", "mails-s-RETRY"]]);
+  });
+
+  it("follows the active consumer, and a new standby only finishes its running letter", async () => {
+    await using s = await start("jobs:1 jobs-s-DLQ");
+    const done = [];
+    const slow = Promise.withResolvers();
+    const work = async (consumerName) => {
+      const consumer = await s.client.subscribe({ ...JOBS, type: "Failover", consumerName });
+      void consumer.run(async (message) => {
+        if (message.text() === "slow") await slow.promise;
+        done.push(`${message.text()} by ${consumerName}`);
+      });
+      await s.t.time.advance(1000);
+      return consumer;
+    };
+    const readers = async () => (await s.stats()).consumers.map(({ consumerName }) => consumerName);
+    await work("b");
+    await work("c");
+    expect(await readers()).toEqual(["b"]);
+    await s.giveBack("slow");
+    await s.giveBack("queued");
+    await s.t.time.advance(1000);
+    const first = await work("a");
+    slow.resolve();
+    await s.t.time.advance(1000);
+    // As after any takeover, the new consumer can get the message in progress too.
+    expect([done.filter((text) => text !== "slow by a"), await readers()]).toEqual([
+      ["slow by b", "queued by a"],
+      ["a"],
+    ]);
+    await first.close();
+    await s.t.time.advance(1000);
+    await s.giveBack("last");
+    await s.t.settle();
+    expect([done.at(-1), await readers(), (await s.stats()).msgBacklog]).toEqual(["last by b", ["b"], 0]);
+  });
+
+  it("is read by the consumer that is active on its own topic", async () => {
+    await using s = await start("jobs:1 jobs-s-DLQ mails:1 mails-s-DLQ");
+    await s.subscribe({ type: "Failover", consumerName: "a" });
+    await s.subscribe({ type: "Failover", consumerName: "b", topic: undefined, topics: ["jobs", "mails"] });
+    await s.t.time.advance(1000);
+    const readers = async (topic) => (await s.stats(topic)).consumers.map(({ consumerName }) => consumerName);
+    expect([await readers(RETRY), await readers("mails-s-RETRY")]).toEqual([["a"], ["b"]]);
+  });
+
   it("is logged once while it is refused, and is read without a restart once it exists", async () => {
     await using s = await start(undefined, { allowAutoTopicCreation: false });
     const consumer = await s.subscribe();

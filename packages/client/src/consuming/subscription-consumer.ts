@@ -597,7 +597,9 @@ export class SubscriptionConsumer implements Consumer<unknown> {
       awaited: () => this.#inbox.queue.length === 0 && this.#inbox.waiting > 0,
       paused: () => this.#paused,
       onActiveChange: (partition, active) => {
-        if (!partition.options.returnsTo) this.#hooks.activeChanged(partition, active);
+        if (partition.options.returnsTo) return;
+        for (const topic of this.#engine?.returns ?? []) topic.onActiveChange();
+        this.#hooks.activeChanged(partition, active);
       },
       onEndOfTopic: (partition) => {
         if (!partition.options.returnsTo && this.#partitions.onEnd(partition)) this.#hooks.endOfTopic(partition.topic);

@@ -124,6 +124,11 @@ export class ConsumerPartitions implements MessageSource {
     return partition;
   }
 
+  /** Closes a partition of `returns` after the application has finished its messages. */
+  async handOverReturn(partition: PartitionConsumer): Promise<void> {
+    if (await this.#handovers.finish(partition)) await partition.close();
+  }
+
   /** The full names of the topics and partitions. */
   get topics(): readonly string[] {
     return [...this.#byTopic.keys()];

@@ -14,6 +14,8 @@ import type { ConsumerPartitions } from "./consumer-partitions.ts";
 
 /** Delays in ms between the attempts to subscribe. */
 const RETRY = { initialMs: 1000, maxMs: 60_000 };
+/** Time in ms between two looks for a dead-letter topic, which another worker can create. */
+const LOOK_MS = 30_000;
 /** Number of attempts for which the previous consumer of an Exclusive subscription may still be leaving. */
 const BUSY_ATTEMPTS = 3;
 /** Time in ms for which `unsubscribe` waits for the retry topic. */
@@ -29,8 +31,9 @@ export interface ReturnParts {
 
 /**
  * Reads the dead letters of one topic that return through its retry topic, for a consumer without `retryEnable`. It
- * subscribes only once a dead-letter topic exists, so a consumer that never fails creates nothing. No trouble with the
- * retry topic reaches the consumer.
+ * subscribes only once a dead-letter topic exists, so a consumer that never fails creates nothing. A Failover standby
+ * leaves the retry topic, which would otherwise choose an active consumer of its own. No trouble with the retry topic
+ * reaches the consumer.
  */
 export class ReturnTopic {
   readonly #parts: ReturnParts;
@@ -40,6 +43,8 @@ export class ReturnTopic {
   readonly #backoff: Backoff;
   #hasLetters = false;
   #isStopped = false;
+  /** Whether the consumer was a standby at the latest `start`. `undefined` while the consumer opens. */
+  #wasStandby: boolean | undefined;
   #failures = 0;
   #hasWarned = false;
   #timer: Timer | undefined;
@@ -53,16 +58,24 @@ export class ReturnTopic {
     this.#backoff = new Backoff(parts.context.runtime.random, RETRY);
   }
 
-  /** Subscribes in the background, if a dead-letter topic exists. */
+  /** Subscribes in the background, if a dead-letter topic exists. A standby leaves instead. */
   start(): void {
+    const isStandby = this.#isStandby;
+    this.#wasStandby = isStandby;
     this.#timer?.cancel();
+    if (isStandby) for (const { messages } of this.#partitions) messages.drain(false);
     const attempt = (this.#attempt ?? Promise.resolve())
-      .then(() => this.#subscribe())
+      .then(() => (isStandby ? this.#leave() : this.#subscribe()))
       .catch((error: unknown) => this.#onFailure(toPulsarError(error)))
       .then(() => {
         if (this.#attempt === attempt) this.#attempt = undefined;
       });
     this.#attempt = attempt;
+  }
+
+  /** Called when the consumer has become active or inactive on one of its partitions. */
+  onActiveChange(): void {
+    if (this.#parts.isLive() && this.#wasStandby === !this.#isStandby) this.start();
   }
 
   /** Called when the consumer has stored a letter in a topic. */
@@ -112,6 +125,14 @@ export class ReturnTopic {
     return [...new Set(this.#sources.map((source) => deadLetterTopicOf(this.#parts.options, source)))];
   }
 
+  /** Whether other Failover consumers have all partitions whose letters return here. */
+  get #isStandby(): boolean {
+    const { options, source } = this.#parts;
+    const isSource = ({ topic, base }: PartitionConsumer): boolean =>
+      this.#sources.includes(base) || this.#sources.includes(topic);
+    return options.type === "Failover" && !source.withOpening().some((one) => one.active && isSource(one));
+  }
+
   get #partitions(): PartitionConsumer[] {
     return [...this.#parts.source.returns].filter(({ base, isLive }) => base === this.#topic && isLive);
   }
@@ -126,12 +147,21 @@ export class ReturnTopic {
     if (this.#isStopped) return;
     const found = await Promise.all(this.#deadLetterTopics.map((topic) => findLetterTopic(context, topic)));
     this.#hasLetters ||= found.includes("found");
-    if (!this.#hasLetters || found.includes("public") || this.#isStopped) return;
-    const isPartitioned = await this.#open(() => this.#isStopped);
+    if (found.includes("public") || this.#isStopped) return;
+    if (!this.#hasLetters) {
+      this.#startIn(LOOK_MS);
+      return;
+    }
+    const isPartitioned = await this.#open(() => this.#isStopped || this.#wasStandby === true);
     this.#failures = 0;
     this.#backoff.reset();
     if (isPartitioned && options.autoUpdatePartitionsIntervalMs > 0)
       this.#startIn(options.autoUpdatePartitionsIntervalMs);
+  }
+
+  /** Closes the partitions once the application has finished the letters that it has. */
+  async #leave(): Promise<void> {
+    await Promise.all(this.#partitions.map((partition) => this.#parts.source.handOverReturn(partition)));
   }
 
   /** Subscribes to the partitions that the consumer lacks. Resolves with whether the topic is partitioned. */
