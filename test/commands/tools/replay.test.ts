@@ -76,6 +76,16 @@ test("delivers the messages again to a connected consumer, and names the partiti
   expect((await consumer.receive()).text()).toBe("7");
 });
 
+test("says to stop the workers first only if there are several", async (s) => {
+  await s.publish(0, 1, 7);
+  await s.skipAll();
+  const advises = async () => {
+    await s.client.subscribe({ topic: "orders", subscription: "billing", type: "Key_Shared" });
+    return (await s.replay("earliest")).text.includes("several workers, so stop them first");
+  };
+  expect([await advises(), await advises()]).toEqual([false, true]);
+});
+
 test("says why there is nothing to replay, and creates nothing", async ({
   admin,
   client,

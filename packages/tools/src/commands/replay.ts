@@ -7,7 +7,9 @@ import { withTargetOptions } from "../target/target-options.ts";
 
 const DESCRIPTION = `Moves one subscription back, so that its consumers get the stored messages since a time again.
 
-First says how many entries will repeat, and asks. Changes nothing if the move would drop an older message that still waits, such as a delayed one. Only a retention policy keeps acknowledged messages for a replay.`;
+First says how many entries will repeat, and asks. Changes nothing if the move would drop an older message that still waits, such as a delayed one. Only a retention policy keeps acknowledged messages for a replay.
+
+If the subscription has several workers, stop them first. Otherwise, a call that is still running can overwrite what another worker replays.`;
 
 /** Repeats the messages since a time for one subscription of any Pulsar cluster. */
 export const replay: CliCommand = {

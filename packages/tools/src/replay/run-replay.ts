@@ -46,7 +46,8 @@ interface Replay {
 interface Plan {
   readonly places: readonly Place[];
   readonly seeks: readonly Seek[];
-  readonly hasConsumers: boolean;
+  /** The number of consumers on the partition that has the most. */
+  readonly consumers: number;
 }
 
 /** Runs `pulsewire replay`. Returns the exit code. */
@@ -99,7 +100,8 @@ async function planOf(cluster: OpenCluster, { topic, subscription, sinceMs }: Re
   const places = await placesOf(admin, contents, subscription);
   const seeks = await seeksTo(admin, places, sinceMs);
   const dropping = droppingOf(seeks);
-  if (dropping.length === 0) return { places, seeks, hasConsumers: own.some(({ consumers }) => consumers.length > 0) };
+  const consumers = Math.max(0, ...own.map(({ consumers }) => consumers.length));
+  if (dropping.length === 0) return { places, seeks, consumers };
   const since = timeText(await safeTime(admin, places, dropping));
   const command = printedCommand(target, "replay", [shownTopic(topic)], { subscription, since });
   const waiting = entries(sumOf(dropping, ({ skipped }) => skipped));
@@ -132,7 +134,9 @@ async function effectText(admin: PulsarAdmin, replay: Replay, plan: Plan, url: s
     sinceMs > 0 && (await gapText(admin, plan, sinceMs)),
     await expiryText(admin, topic, plan, nowMs),
     await quotaText(admin, topic),
-    plan.hasConsumers && "The subscription's consumers are disconnected for a moment.",
+    plan.consumers > 0 && "The subscription's consumers are disconnected for a moment.",
+    plan.consumers > 1 &&
+      "It has several workers, so stop them first. Otherwise, a call that is still running can overwrite what another worker replays.",
   ]
     .filter(Boolean)
     .join(" ");
