@@ -40,7 +40,8 @@ export interface BatchReceivePolicy {
 export interface AcknowledgeOptions {
   /**
    * The transaction that the acknowledgement belongs to. The acknowledgement takes effect when the transaction is
-   * committed. If the transaction is aborted, the message is delivered again.
+   * committed. If the transaction is aborted, the message is delivered again. The call rejects with
+   * `TransactionConflict` if the broker has taken the message back, as after a lost connection.
    */
   transaction?: Transaction;
 }
