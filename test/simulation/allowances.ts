@@ -93,6 +93,13 @@ const LIST = {
     because: "A broker holds back such a message until its transaction ends, but not the later ones.",
     source: "reference/delivery.md#transactions",
   },
+  missedConflict: {
+    of: ["workers"],
+    excuses: "Two workers commit the same message of a batch, if neither has learned of a takeover or a conflict.",
+    limitOf: "Pulsar",
+    because: "A broker accepts every part of a batch once open transactions hold all of its messages.",
+    source: "reference/pulsar-versions.md#conflicts-between-transactions",
+  },
   committedIsNotRepeated: {
     of: ["workers"],
     excuses: "A worker repeats a message, but not a later one of its key that a transaction has acknowledged.",
@@ -185,13 +192,6 @@ const LIST = {
     limitOf: "client",
     because: "The client cannot stop a call, and gives up its message at the time limit. A batch gets another minute.",
     source: "reference/delivery.md#slow-calls",
-  },
-  acknowledgementAfterReset: {
-    of: ["workers"],
-    excuses: "A replay after a reset of the cursor lacks a message that was in progress.",
-    limitOf: "client",
-    because: "The client cannot tell a reset from an unload, and sends its last acknowledgements afterwards.",
-    source: "reference/delivery.md#several-workers",
   },
   failingKeyFillsMemory: {
     of: ["workers"],

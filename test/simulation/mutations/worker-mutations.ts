@@ -2,6 +2,7 @@ import type { Mutation } from "./mutation.ts";
 
 const STATES = "consuming/engine/message-states.ts";
 const LOANS = "consuming/engine/loans.ts";
+const OLD_CALLS = "consuming/engine/old-calls.ts";
 const OUTAGE = "consuming/engine/outage-gate.ts";
 const PROBE = "consuming/engine/outage-probe.ts";
 
@@ -20,7 +21,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("keep copies while inactive", "an inactive Failover consumer goes on with its messages", [
     "consuming/partition/partition-consumer.ts",
-    "if (!active) this.messages.onLost?.(true);",
+    'if (!active) this.messages.onLost?.("activeRole");',
     "",
   ]),
   defect("ignore the operator", "a skipped or expired message is retried forever", [
@@ -140,7 +141,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("try messages in place of the probe", "handlers start although the probe has failed", [
     OUTAGE,
-    'else if (pause.source === "probe") void this.#probe?.ask();',
+    'else if (pause.source === "probe") this.#probeAgain(pause);',
     "",
   ]),
   defect("wait for the probe in a drain", "a hanging probe holds a drain", [
@@ -158,10 +159,20 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     " && ageMs < UNREADY_MS.until",
     "",
   ]),
+  defect("take a rewind for an unload", "the acknowledgement of a slow call removes its message from a replay", [
+    OLD_CALLS,
+    "if (key === undefined) continue;",
+    "continue;",
+  ]),
+  defect("commit after a takeover", "a former Failover worker commits a message that the active one has too", [
+    STATES,
+    "this.#loans.lentFrom = partition.generation;",
+    'if (what !== "activeRole") this.#loans.lentFrom = partition.generation;',
+  ]),
   {
     ...defect("acknowledge after lost acknowledgements", "the broker repeats only the older message of a key", [
-      STATES,
-      "partition.acks.dropAfterLoss(isOrderly)",
+      OLD_CALLS,
+      "partition.acks.dropAfterLoss(isOrderly && !partition.acks.pending)",
       "false",
     ]),
     // Only one of several thousand seeds finds it.

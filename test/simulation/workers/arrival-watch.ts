@@ -1,5 +1,6 @@
 import { type Command, CommandType, createFrameDecoder } from "@pulsewire/protocol";
 import type { Channel, ClientRuntime } from "@pulsewire/runtime";
+import { TransactionWatch } from "./transaction-watch.ts";
 import type { Trouble } from "./trouble.ts";
 import { type Attachment, entryName, NEVER, type WorkerRecord } from "./worker-history.ts";
 import { SUBSCRIPTION, usesTransaction } from "./worker-plan.ts";
@@ -23,11 +24,13 @@ export function watchedRuntime(world: WorkerWorld, worker: WorkerRecord, trouble
 class ArrivalWatch {
   readonly #world: WorkerWorld;
   readonly #worker: WorkerRecord;
+  readonly #transactions: TransactionWatch;
   readonly #consumers = new Map<number, { topic: string; attachment?: Attachment }>();
 
   constructor(world: WorkerWorld, worker: WorkerRecord) {
     this.#world = world;
     this.#worker = worker;
+    this.#transactions = new TransactionWatch(world, worker);
   }
 
   observe(channel: Channel): void {
@@ -55,7 +58,9 @@ class ArrivalWatch {
       });
   }
 
-  #onSent({ type, body }: Command): void {
+  #onSent(command: Command): void {
+    const { type, body } = command;
+    this.#transactions.onSent(command);
     // The client also opens readers, to fetch missing chunks.
     if (type === CommandType.SUBSCRIBE && body.subscription === SUBSCRIPTION) {
       this.#lose(body.consumerId, "subscribes again to");
@@ -73,7 +78,9 @@ class ArrivalWatch {
     }
   }
 
-  #onReceived({ type, body }: Command): void {
+  #onReceived(command: Command): void {
+    const { type, body } = command;
+    this.#transactions.onReceived(command);
     if (type === CommandType.CLOSE_CONSUMER) this.#lose(body.consumerId, "is disconnected from");
     else if (type === CommandType.ACTIVE_CONSUMER_CHANGE && !body.isActive)
       this.#lose(body.consumerId, "becomes inactive on");

@@ -4,7 +4,15 @@ import type { Clock } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../packages/client/src/coordinators/coordinated-transaction.ts";
 import { sleep } from "../producing.ts";
 import type { Trouble } from "./trouble.ts";
-import { type Attempt, type Call, entryName, type Job, NEVER, type WorkerRecord } from "./worker-history.ts";
+import {
+  type Attempt,
+  type Call,
+  entryName,
+  type Job,
+  NEVER,
+  transactionName,
+  type WorkerRecord,
+} from "./worker-history.ts";
 import { ALWAYS, type FailureKind, settlesItself, timeLimitMs } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
@@ -93,7 +101,8 @@ export class JobHandler {
     for (const { calls } of [worker, ...jobs]) calls.push(call);
     if (fate !== "works") simulation.trace.note(worker.name, `call with job ${jobs.map(({ id }) => id)}: ${fate}`);
     const hangMs = fate === "hangs" ? (history.trouble?.untilMs ?? 0) - nowMs : 0;
-    const workMs = Math.max(hangMs, ...jobs.map((job) => job.workMs));
+    const confirmMs = plan.confirmEveryMs === undefined ? 0 : plan.confirmEveryMs - (nowMs % plan.confirmEveryMs);
+    const workMs = Math.max(hangMs, confirmMs, ...jobs.map((job) => job.workMs));
     try {
       await (fate === "refused" ? this.#trouble.refuse(this.#clock, workMs) : work(workMs));
     } catch (error) {
@@ -171,6 +180,7 @@ export class JobHandler {
   /** Writes a job, and sends its result. The attempt has succeeded once the client has committed the transaction. */
   async #writeIn({ transaction, send }: Results, attempt: Attempt): Promise<void> {
     this.#write(attempt, "unconfirmed");
+    attempt.transaction = transactionName(transaction.id);
     (transaction as CoordinatedTransaction).onEnd((outcome) => {
       if (outcome === "committed") attempt.outcome = "success";
     });
@@ -211,6 +221,7 @@ export class JobHandler {
     this.#write(attempt, "unconfirmed");
     if (attempt.job.commits) {
       const transaction = await task.newTransaction(2_000);
+      attempt.transaction = transactionName(transaction.id);
       await task.acknowledge({ transaction });
       await transaction.commit();
     } else if (!settlesItself(this.#worker.way)) await task.acknowledge();

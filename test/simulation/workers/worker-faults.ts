@@ -115,6 +115,21 @@ const FAULTS: Readonly<Record<FaultName, WorkerFault>> = {
       ),
     );
   },
+  cursorRewound: (context) => {
+    const { world, admin } = context;
+    return world.during("the operator resets the cursor to the start", "disruption", () =>
+      unlessCrashed(context, admin.subscriptions.resetCursor(TOPIC, SUBSCRIPTION, world.epochMs)),
+    );
+  },
+  workerSeeks: ({ fleet, random, world }) =>
+    fleet.disturb(random, async (worker) => {
+      const consumer = worker instanceof ClientWorker ? worker.consumer : undefined;
+      if (consumer === undefined) return;
+      worker.record.seeksMs.push(world.nowMs);
+      await world.during(`${worker.record.name} resets the cursor to the start`, "disruption", () =>
+        consumer.seek(world.epochMs),
+      );
+    }),
   topicUnloaded: ofCluster("topicUnloaded"),
   topicMoved: ofCluster("topicMoved"),
   brokerCrashed: ofCluster("brokerCrashed"),

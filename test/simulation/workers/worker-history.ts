@@ -1,4 +1,4 @@
-import type { Stall, StallKind } from "@pulsewire/client";
+import type { Stall, StallKind, Transaction } from "@pulsewire/client";
 import type { FailureKind, JobPlan, Way, WorkerPlan } from "./worker-plan.ts";
 
 /** The time of an event that has not happened. All times are virtual ms since the start. */
@@ -19,12 +19,28 @@ export interface Copy {
   readonly redeliveryCount: number;
 }
 
+/** One request that acknowledges messages in a transaction. */
+export interface TransactionAck {
+  readonly entries: readonly string[];
+  answeredMs: number;
+  isConflict: boolean;
+}
+
+/** What a worker has sent and received for one transaction. */
+export interface TransactionRecord {
+  readonly acks: TransactionAck[];
+  /** When the worker first asked for the commit. */
+  commitMs: number;
+}
+
 /** One process of the service, with one consumer. */
 export interface WorkerRecord {
   readonly name: string;
   readonly way: Way;
   /** The arrivals of each entry, by `entryName`. */
   readonly copies: Map<string, Copy[]>;
+  /** By `transactionName`. */
+  readonly transactions: Map<string, TransactionRecord>;
   readonly warnings: Set<string>;
   /** Errors that have ended its processing. */
   readonly errors: string[];
@@ -43,6 +59,8 @@ export interface WorkerRecord {
   readonly probes: Probe[];
   /** The times at which `run` rejected at its start, and was called again. */
   readonly restartsMs: number[];
+  /** The times at which it called `seek`, which makes it forget its failures. */
+  readonly seeksMs: number[];
   /** Only if the plan has a trouble. */
   readonly samples: HealthSample[];
 }
@@ -98,6 +116,8 @@ export interface Attempt {
   readonly startMs: number;
   readonly startedInDrain: boolean;
   endMs: number;
+  /** The name of the transaction that acknowledges its write, if any. */
+  transaction?: string;
   /** When it wrote to the database. */
   writtenMs: number;
   /**
@@ -180,4 +200,8 @@ export function createHistory(plan: WorkerPlan, planned: readonly JobPlan[]): Wo
 /** Returns a name that is unique in the cluster, because each ledger belongs to one topic. */
 export function entryName({ ledgerId, entryId }: { ledgerId: number | bigint; entryId: number | bigint }): string {
   return `${ledgerId}:${entryId}`;
+}
+
+export function transactionName({ mostSigBits, leastSigBits }: Transaction["id"]): string {
+  return `${mostSigBits}:${leastSigBits}`;
 }

@@ -31,6 +31,8 @@ const FAILURES = [...PLAIN_FAILURES, ...TRANSACTION_FAILURES, "silence"] as cons
 const DEPLOYMENT_FAULTS = ["workerJoins", "workerDrains"] as const;
 const WORKER_FAULTS = ["workerCloses", "workerCrashes", "workerPaused", "consumerPaused", "databaseDown"] as const;
 const OPERATOR_FAULTS = ["backlogCleared", "messagesSkipped", "messagesExpired", "cursorReset"] as const;
+/** These return to the first job, so they remove none. Only the profile `rewind` has them. */
+const REWIND_FAULTS = ["cursorRewound", "workerSeeks"] as const;
 const CLUSTER_FAULTS = [
   "topicUnloaded",
   "topicMoved",
@@ -57,6 +59,7 @@ export type FaultName = (
   | typeof DEPLOYMENT_FAULTS
   | typeof WORKER_FAULTS
   | typeof OPERATOR_FAULTS
+  | typeof REWIND_FAULTS
   | typeof CLUSTER_FAULTS
 )[number];
 
@@ -105,6 +108,8 @@ export interface WorkerPlan {
   commits: boolean;
   /** Each job draws the duration of its handler from these. */
   workMs: readonly number[];
+  /** If set, the database confirms writes only at multiples of this time, so that the calls of all workers end together. */
+  confirmEveryMs?: number;
   /** The version that the brokers behave as. Transactions are always enabled. */
   pulsarVersion: (typeof VERSIONS)[number] | undefined;
   brokers: number;
@@ -219,6 +224,50 @@ const PROFILES: Record<WorkerPlan["profile"], (random: Random) => Partial<Choice
     faults: [...DEPLOYMENT_FAULTS, ...pick(random, [[], ["topicUnloaded"]] as const)],
     faultEveryMs: 1_000,
   }),
+  /** The subscription is rewound while slow handlers run, and no acknowledgement has been sent for a while. */
+  rewind: (random) => ({
+    type: pick(random, ["Exclusive", "Failover", "Key_Shared", "Key_Shared"] as const),
+    workers: pick(random, [1, 2, 2, 3]),
+    ordered: true,
+    ackTimeoutMs: undefined,
+    delayMs: 200,
+    retryEnable: false,
+    jobs: 10 + random.integer(15),
+    keys: pick(random, [2, 4]),
+    failures: pick(random, [[0], [0], [0, 0, 0, 1]]),
+    poisoned: 0,
+    kinds: PLAIN_FAILURES,
+    commits: false,
+    workMs: [0, 0, 30, 4_000],
+    faults: [
+      ...pick(random, [REWIND_FAULTS, [pick(random, REWIND_FAULTS)]]),
+      ...pick(random, [[], [], ["topicUnloaded"], ["cursorReset"], DEPLOYMENT_FAULTS] as const),
+    ],
+    faultEveryMs: 3_000,
+  }),
+  /** Batches change their worker during a transaction, and the old and the new call end together. */
+  takeover: (random) => ({
+    type: pick(random, [...TYPES, "Failover", "Failover", "Failover"] as const),
+    workers: 2,
+    partitions: pick(random, [0, 2, 3, 3]),
+    packing: "batches",
+    batchMessagesMax: pick(random, [2, 3, 5]),
+    ackTimeoutMs: undefined,
+    delayMs: 200,
+    jobs: 60,
+    keys: 3,
+    backlogShare: 1,
+    failures: pick(random, [[0], [0], [0, 0, 0, 0, 0, 0, 0, 1]]),
+    poisoned: 0,
+    kinds: PLAIN_FAILURES,
+    workMs: [0],
+    confirmEveryMs: pick(random, [1_500, 3_000]),
+    faults: [
+      ...DEPLOYMENT_FAULTS,
+      ...pick(random, [[], ["topicUnloaded"], ["connectionsCut"], ["workerPaused"]] as const),
+    ],
+    faultEveryMs: 1_500,
+  }),
   /** A failing message stays until an operator removes it. */
   poison: (random) => ({
     maxRedeliverCount: undefined,
@@ -265,7 +314,17 @@ const PROFILES: Record<WorkerPlan["profile"], (random: Random) => Partial<Choice
   }),
 };
 
-const PROFILE_PERCENT = { fleet: 42, solo: 28, deployment: 10, poison: 10, backlog: 4, memory: 4, outage: 2 };
+const PROFILE_PERCENT = {
+  fleet: 36,
+  rewind: 6,
+  takeover: 6,
+  solo: 22,
+  deployment: 10,
+  poison: 10,
+  backlog: 4,
+  memory: 4,
+  outage: 2,
+};
 
 /** The share of the plans that `asService` changes. */
 const SERVICE_SHARE = 0.3;
@@ -306,6 +365,7 @@ function drawWorkload(random: Random): WorkerPlan {
   const plan = { profile, pulsarVersion, ways, ...choices, ...NO_SERVICE };
   const service = random.fork("service");
   const trouble = random.fork("trouble");
+  if (profile === "takeover") return { ...asService(plan, service), pulsarVersion: "4.2", transactional: true };
   if ((profile === "fleet" || profile === "deployment") && trouble.float() < TROUBLE_SHARE)
     return withTrouble(plan, trouble);
   return service.float() < SERVICE_SHARE ? asService(plan, service) : plan;

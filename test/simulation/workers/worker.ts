@@ -26,6 +26,7 @@ export abstract class Worker {
       name,
       way,
       copies: new Map(),
+      transactions: new Map(),
       warnings: new Set(),
       errors: [],
       queuedMessagesMax: 0,
@@ -37,6 +38,7 @@ export abstract class Worker {
       hasProbe: world.plan.probe !== undefined && takesBreaker(way),
       probes: [],
       restartsMs: [],
+      seeksMs: [],
       samples: [],
     };
     world.history.workers.push(this.record);

@@ -28,7 +28,6 @@ import {
   memoryIsBounded,
   nothingIsLeft,
   poisonHoldsOnlyItsKey,
-  resultsAreExact,
   workersSurvive,
 } from "./progress-checkers.ts";
 import {
@@ -40,10 +39,13 @@ import {
   retriesWait,
 } from "./retry-checkers.ts";
 import { timelineOf } from "./timeline.ts";
+import { conflictsAreFinal, lostCopiesAreNotCommitted, resultsAreExact } from "./transaction-checkers.ts";
 
 const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
   workersSurvive,
   lostCopiesAreDropped,
+  lostCopiesAreNotCommitted,
+  conflictsAreFinal,
   keysStartInOrder,
   removedIsNotRetried,
   removedFreesItsKey,

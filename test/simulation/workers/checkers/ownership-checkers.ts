@@ -3,7 +3,6 @@ import { mayBeRemoved, removedMs } from "../job-states.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { attemptsMax, delayMsMax, needsGuess } from "../worker-plan.ts";
 import {
-  ACKNOWLEDGING_MS,
   groups,
   happened,
   hasFailed,
@@ -97,9 +96,6 @@ function mayOverwrite(history: WorkerHistory, last: Attempt, newer: Attempt, all
   if (hasTimedOut(history.plan, last) && allows("timedOutCall")) return true;
   const isInTransaction = job.attempts.some((other) => isTransactional(other) && other.worker !== newer.worker);
   if (isInTransaction && allows("openTransaction")) return true;
-  const { lostMs } = newer.copy.attachment;
-  const isReset = history.incidents.some(({ what, fromMs }) => what.includes("resets the cursor") && fromMs <= lostMs);
-  if (isReset && lostMs < newer.endMs + ACKNOWLEDGING_MS && allows("acknowledgementAfterReset")) return true;
   const hasNewOwner = newer.worker !== worker && happened(history, "disruption", copy.arrivedMs, writtenMs);
   return (hasNewOwner || worker.drain?.drained === false) && allows("formerOwner");
 }

@@ -1,8 +1,8 @@
 import type { Allows } from "../../allowance-counter.ts";
-import { mayBeRemoved, openJobs, poisonJobs } from "../job-states.ts";
+import { openJobs, poisonJobs } from "../job-states.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { delayMsMin, hasHandler, isShared, partitionsOf } from "../worker-plan.ts";
-import { copiesAt, firstArrivalMs, groups, hasFailed, type Violation } from "./evidence.ts";
+import { copiesAt, groups, hasFailed, type Violation } from "./evidence.ts";
 import { keepsSplitBatches, waitsForJoiner } from "./version-limits.ts";
 
 /** Number of entries of each partition that can be on the wire beyond the memory limit. */
@@ -12,25 +12,6 @@ const ENTRIES_ON_WIRE = 4;
 export function* everyJobEnds(history: WorkerHistory): Iterable<Violation> {
   for (const job of openJobs(history))
     yield { text: `job ${job.id} is neither written nor a dead letter`, jobs: [job] };
-}
-
-/** With transactions, a job has one result, unless it is a dead letter or an operator has removed or replayed it. */
-export function* resultsAreExact(history: WorkerHistory): Iterable<Violation> {
-  if (!history.plan.transactional) return;
-  for (const job of history.jobs) {
-    const mayLack = job.letters.length > 0 || mayBeRemoved(history, job);
-    if (job.results === 0 ? mayLack : job.results <= 1 + resetsDuring(history, job)) continue;
-    yield { text: `job ${job.id} has ${job.results} results`, jobs: [job] };
-  }
-}
-
-/** Counts the resets of the cursor between the first and the last attempt of a job. */
-function resetsDuring({ incidents }: WorkerHistory, job: Job): number {
-  const lastMs = job.attempts.at(-1)?.startMs ?? 0;
-  return incidents.filter(
-    ({ what, fromMs, untilMs }) =>
-      what.includes("resets the cursor") && fromMs <= lastMs && untilMs >= firstArrivalMs(job),
-  ).length;
 }
 
 /** The backlog and the receiver queues end empty. */

@@ -11,6 +11,7 @@ import {
   type WorkerPlan,
 } from "../worker-plan.ts";
 import {
+  ACKNOWLEDGING_MS,
   failuresUntil,
   groups,
   happened,
@@ -238,11 +239,18 @@ function mayHaveMoved(history: WorkerHistory, failed: Attempt, next: Attempt, al
   return (isLost || isDrained || (type !== "Shared" && next.entry === failed.entry)) && allows("newOwner");
 }
 
+/** Returns whether a worker has started over with `seek`. That takes effect with the broker's answer. */
+function hasSoughtBetween({ worker, copy }: Attempt, next: Attempt): boolean {
+  const isBetween = (ms: number): boolean => ms >= copy.arrivedMs - ACKNOWLEDGING_MS && ms <= next.copy.arrivedMs;
+  return worker === next.worker && worker.seeksMs.some(isBetween);
+}
+
 function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt, allows: Allows): boolean {
   const { plan } = history;
   const { job } = failed;
   if (isOutageByProbe(failed) || missesCoordinator(history, failed)) return true;
   if (mayBeExcused(history, failed, next) && allows("breakerExcusesFailure")) return true;
+  if (hasSoughtBetween(failed, next)) return true;
   const isUnsettled = failed.outcome === "silence" || next.startMs < failed.endMs;
   if (mayBeRewound(plan, failed) && isUnsettled && allows("rewind")) return true;
   if (!mayBeDuplicated(history, next, allows)) return false;
