@@ -22,8 +22,8 @@ export function rejectingStripped(stored: unknown, given: unknown, validated?: u
     if (part === undefined || typeof part === "function" || isEmptied) return undefined;
     throw new TypeError(`it reads ${String(name)}, which the schema strips; add that field to the schema`);
   };
-  // The target is a copy, because a proxy must return the very fields of a frozen object.
-  return new Proxy({ ...stored }, { get });
+  // A proxy of a frozen object must return its very fields.
+  return new Proxy(Object.isFrozen(stored) ? { ...stored } : stored, { get });
 }
 
 function hasParts(value: unknown): value is Fields {
