@@ -317,7 +317,8 @@ export const PROBES: Readonly<Record<string, Probe>> = {
     const full = s.topic.replace(/t0$/, "t.*");
     const first = (topicsPattern: string, i: number) => async () =>
       textOf(await (await s.consumer({ topicsPattern, subscription: `s${i}` })).receive());
-    return outcomes(...[full, full.replace("persistent://", ""), s.topic.replace(/0$/, "\\d+")].map(first));
+    const patterns = [full, full.replace("persistent://", ""), s.topic.replace(/0$/, "\\d+")];
+    return outcomes(...[...patterns, `${full}|${full}`, `${full.slice(0, -3)}(t0|\\Qa\\E)`].map(first));
   },
   encryption: (s) =>
     encryptionWith(s, (cryptoKeyReader) => [

@@ -60,7 +60,7 @@ describe("a pattern", () => {
     ]);
   });
 
-  const oneNamespace = "write tenant/namespace/(orders|refunds), or pass a list as topics";
+  const oneNamespace = "one namespace; write tenant/namespace/(a|b), or list the topics";
   it.each([
     [new RegExp(`${BASE}orders|${BASE}refunds`), oneNamespace],
     ["public/default/sales-.*|public/asia/sales-.*", oneNamespace],
@@ -70,24 +70,29 @@ describe("a pattern", () => {
     ["public/.*/orders", oneNamespace],
     ["public/(eu|us)/orders", oneNamespace],
     ["persistent://[^/]+/default/orders", oneNamespace],
-    [`${BASE}\\Qorders.v1\\E-.*`, "\\Q; escape single characters, as in orders\\.v1"],
-    ["orders-\\p{L}+", "\\p; write a class such as [a-z], or pass a RegExp with the flag u"],
-    [new RegExp(`${BASE}[\\P{Digit}-]+`, "i"), "\\P; write a class"],
+    [`${BASE}\\Qorders.v1\\E-.*`, "\\Q; remove it, or write an escape such as \\."],
+    ["orders-\\p{L}+", "a class such as [a-z]; \\p needs a RegExp with the flag u"],
+    [new RegExp(`${BASE}[\\P{Digit}-]+`, "i"), "\\P; remove it"],
     ["orders\\z", "\\z; remove it"],
     ["\\Aorders", "\\A; remove it"],
-    ["orders\\h1", "\\h; write a class"],
-    ["orders\\x{2d}1", "\\x{; write a class"],
-    ["orders-[a-z&&[^x]]+", "nested classes; write a class"],
-    ["orders-[[:alpha:]]+", "nested classes; write a class"],
-    [/^orders$|^refunds$/, "remove ^"],
+    ["orders\\h1", "\\h; remove it"],
+    ["orders\\x{2d}1", "\\x{; remove it"],
+    ["orders-[a-z&&[^x]]+", "&&[; remove it"],
+    ["orders-[[:alpha:]]+", "[:alpha:]; remove it"],
+    [/^orders$|^refunds$/, "match ^; remove it"],
   ])("is rejected with advice if a part of %s can never match", (text, advice) => {
     const error = { code: "InvalidConfiguration", message: expect.stringContaining(advice) };
     expect(() => resolvePattern(text, "PersistentOnly")).toThrow(expect.objectContaining(error));
   });
 
-  it("of compat can have a part that never matches, as in the official client", () => {
+  it("of compat can have an escape of Java, as in the official client", () => {
     const options = consumerOptions({ topicsPattern: `${BASE}orders|refunds\\z`, subscription: "s" }, () => undefined);
     expect(resolveConsumerOptions(options).topicsPattern.matches(`${BASE}orders`)).toBe(true);
+  });
+
+  it("of compat cannot have a second namespace, as in the official client", () => {
+    const options = consumerOptions({ topicsPattern: `${BASE}a|${BASE}b`, subscription: "s" }, () => undefined);
+    expect(() => resolveConsumerOptions(options)).toThrow(expect.objectContaining({ code: "InvalidTopicName" }));
   });
 
   it("of compat matches topics of letters, as in the official client", () => {

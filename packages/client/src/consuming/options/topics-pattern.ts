@@ -1,6 +1,6 @@
 import { CommandGetTopicsOfNamespaceMode, TopicName, withoutPartition } from "@pulsewire/protocol";
 import { isRegExp } from "@pulsewire/runtime";
-import { InvalidConfigurationError } from "../../errors/errors.ts";
+import { InvalidConfigurationError, PulsarError } from "../../errors/errors.ts";
 import { parseTopic } from "../../messages/parse-topic.ts";
 import { describe } from "../../options/check-options.ts";
 
@@ -18,7 +18,12 @@ const DOMAIN = /^(?:persistent|non-persistent):\/\//;
 /** A slash outside a class of characters. */
 const SEPARATOR = /\/(?![^[]*(?<!\\)\])/;
 const OPERATOR = /[*+?|([]/;
-const ONE_NAMESPACE = "it covers one namespace; write tenant/namespace/(orders|refunds), or pass a list as topics";
+/** Escapes, except that of a slash, and classes of characters. */
+const LITERALS = /\\[^/]|\[(\\.|[^\]])*\]/g;
+const JAVA_SYNTAX = /\\[AEGHNPQRVXZaehpz]|\\x\{|\[:\w+:]|&&\[/;
+const ONE_NAMESPACE = "can cover only one namespace; write tenant/namespace/(a|b), or list the topics";
+const OWN_SYNTAX =
+  "remove it, or write an escape such as \\. or a class such as [a-z]; \\p needs a RegExp with the flag u";
 
 /** A regular expression for the topics of one namespace. It has to match the whole name of a topic. */
 export class TopicsPattern {
@@ -63,7 +68,7 @@ function isInternal(localName: string): boolean {
 
 /**
  * Parses a RegExp or its text, `[domain://][tenant/namespace/]expression`. Throws `InvalidConfigurationError`.
- * @param isCompat Whether to act as the official client. It accepts a part that can never match, and it matches
+ * @param isCompat Whether to act as the official client. It accepts the syntax of Java, and it matches
  *   dead-letter and retry topics although the text does not name them.
  */
 export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode, isCompat = false): TopicsPattern {
@@ -77,14 +82,18 @@ export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode, i
     throw new InvalidConfigurationError(`topicsPattern "${whole}" must have the form tenant/namespace/expression`);
   }
   const namespace = short ? "public/default" : parts.slice(0, 2).join("/");
-  if (OPERATOR.test(namespace)) throw neverMatches(whole, ONE_NAMESPACE);
+  const local = short ? whole : parts.slice(2).join("/");
+  if (OPERATOR.test(namespace) || needsSlash(local)) {
+    throw isCompat
+      ? new PulsarError("InvalidTopicName", `${whole} ${ONE_NAMESPACE}`)
+      : neverMatches(whole, ONE_NAMESPACE);
+  }
   // Validate it by parsing a topic name in that namespace.
   parseTopic(`persistent://${namespace}/t`);
-  const local = short ? whole : parts.slice(2).join("/");
   const flags = isRegExp(pattern) ? pattern.flags.replace(/[gy]/g, "") : "";
   const compiled = compile(`^${escaped(namespace)}/(?:${local})$`, flags, whole);
-  const mistake = isCompat ? undefined : mistakeIn(local, flags);
-  if (mistake !== undefined) throw neverMatches(whole, mistake);
+  const foreign = isCompat ? undefined : foreignPart(local, flags);
+  if (foreign !== undefined) throw neverMatches(whole, `can never match ${foreign}; ${OWN_SYNTAX}`);
   // Otherwise, `orders.*` would give the failed orders of another service to a handler as new ones.
   const named = flags.includes("i") ? local.toUpperCase() : local;
   const skipped = isCompat ? [] : ["DLQ", "RETRY"].filter((ending) => !new RegExp(`${ending}(?![\\w-])`).test(named));
@@ -96,28 +105,24 @@ export function resolvePattern(pattern: unknown, mode: SubscriptionTopicsMode, i
   return new TopicsPattern(namespace, mode, forBroker(namespace, plain ? local : ".*"), expression);
 }
 
-/** Returns what to write in place of a part that can never match the local name of a topic, if there is such a part. */
-function mistakeIn(local: string, flags: string): string | undefined {
-  // Without these flags, JavaScript takes an unknown escape for its letter.
-  const escapes = /[uv]/.test(flags) ? [] : (local.match(/\\x\{|\\./g) ?? []);
-  const foreign = escapes.find((text) => /[AEGHNPQRVXZaehpz]|x\{/.test(text));
-  if (foreign !== undefined) return `JavaScript lacks Java's ${foreign}; ${adviceFor(foreign)}`;
-  const isNested = !flags.includes("v") && /\[:\w+:]]|&&\[/.test(local);
-  if (isNested) return "JavaScript lacks nested classes; write a class such as [a-z]";
-  // Escapes, classes, lookarounds and optional slashes need no slash in the name.
-  const rest = local.replace(/\\[^/]|\[(\\.|[^\]])*\]|\(\?<?[!=][^()]*\)|\/[?*]/g, "_");
-  if (rest.includes("/")) return ONE_NAMESPACE;
-  return rest.includes("^") ? "it matches whole names; remove ^" : undefined;
+/** Returns whether an expression needs a slash, which no local name has. */
+function needsSlash(local: string): boolean {
+  return local
+    .replace(LITERALS, "")
+    .replace(/\(\?<?[!=][^()]*\)|\/[?*]/g, "")
+    .includes("/");
 }
 
-function adviceFor(foreign: string): string {
-  if (/[QE]/.test(foreign)) return "escape single characters, as in orders\\.v1";
-  if (/[AGZz]/.test(foreign)) return "remove it";
-  return `write a class such as [a-z]${/p/i.test(foreign) ? ", or pass a RegExp with the flag u" : ""}`;
+/** Returns a part of an expression that JavaScript accepts, but that does not match what its author means. */
+function foreignPart(local: string, flags: string): string | undefined {
+  // Without these flags, JavaScript takes an unknown escape for its letter, and a nested class for its characters.
+  const java = /[uv]/.test(flags) ? null : JAVA_SYNTAX.exec(local.replaceAll("\\\\", ""));
+  // The name starts with its namespace, so an anchor cannot match at the start of an alternative.
+  return (java ?? /\^/.exec(local.replace(LITERALS, "")))?.[0];
 }
 
 function neverMatches(whole: string, mistake: string): InvalidConfigurationError {
-  return new InvalidConfigurationError(`topicsPattern "${whole}" has a part that can never match: ${mistake}`);
+  return new InvalidConfigurationError(`topicsPattern "${whole}" ${mistake}`);
 }
 
 /** The default of the brokers' `subscriptionPatternMaxLength`. They do not watch longer patterns. */
