@@ -1,5 +1,6 @@
 import { MessageId } from "@pulsewire/client";
 import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
+import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
 import { inTurns } from "../combinations.ts";
@@ -36,7 +37,7 @@ async function start(way, options = {}, slow = "a3") {
     client.subscribe({ topic: "jobs", subscription: "s", negativeAckRedeliveryDelayMs: 100, ...options, ...more });
   const consumer = await subscribe({ consumerName: "b" });
   const written = [];
-  const call = Promise.withResolvers();
+  const call = deferred();
   let isSlow = true;
   WAYS[way](consumer, async (message) => {
     if (isSlow && slow.includes(message.text())) await call.promise;

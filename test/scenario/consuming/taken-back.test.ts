@@ -1,3 +1,4 @@
+import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
 
@@ -38,7 +39,7 @@ describe("a handler's transaction", () => {
     ["Key_Shared", "an unload"],
   ])("on %s does not commit after %s, and uses no attempt", async (type, loss) => {
     await using s = await start({ type });
-    const first = Promise.withResolvers();
+    const first = deferred();
     const attempts = [];
     const run = (consumer) =>
       consumer.runBatches(

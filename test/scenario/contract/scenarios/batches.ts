@@ -1,3 +1,4 @@
+import { deferred } from "@pulsewire/runtime";
 import { expect } from "vitest";
 import { limitsOf } from "../../../interop/client/broker-limits.ts";
 import type { SetUp } from "../broker.ts";
@@ -82,6 +83,23 @@ export const BATCHES: readonly Scenario[] = [
       await scene.start({ run: { transaction: true } }, sending(scene, results, fails));
       await scene.until(async () => (await scene.backlog()) === 0);
       expect(await textsOf(scene, results)).toBe("123");
+    },
+  },
+  {
+    name: "commits no transaction for a delivery that an unload has taken back",
+    applies: isTransactional,
+    async play(scene) {
+      const results = await scene.create("-results");
+      const unloaded = deferred<void>();
+      await scene.send("1");
+      await scene.start({ type: "Failover", run: { transaction: true } }, async ({ transaction }) => {
+        await scene.client.send(results, `${scene.attempts.length}`, { transaction });
+        await unloaded.promise;
+      });
+      await scene.until(() => scene.attempts.length === 1);
+      await scene.admin.topics.unload(scene.topic).finally(unloaded.resolve);
+      await scene.until(async () => (await scene.backlog()) === 0);
+      expect(await textsOf(scene, results)).toBe("2");
     },
   },
   {

@@ -1,9 +1,31 @@
 import { deferred } from "@pulsewire/runtime";
 import { expect } from "vitest";
+import { SUBSCRIPTION } from "../drivers/driver.ts";
 import { NEVER_MS } from "../scene.ts";
 import { failIf, type Scenario } from "./scenario.ts";
 
 export const CHANGES: readonly Scenario[] = [
+  ...(["Failover", "Key_Shared"] as const).map(
+    (type): Scenario => ({
+      name: `ends a key with its newest message after a rewind during a slow call on ${type}`,
+      dependsOnOrder: true,
+      applies: ({ has }) => has("holdsKey"),
+      async play(scene) {
+        const rewound = deferred<void>();
+        await scene.admin.subscriptions.create(scene.topic, "archive", "earliest");
+        await scene.start({ type }, ({ text }) => text === "3" && rewound.promise);
+        await scene.send("12");
+        await scene.until(async () => scene.done.length === 2 && (await scene.backlog()) === 0);
+        await scene.send("3");
+        // Within a second of an acknowledgement, the client repeats the running calls after any disconnection.
+        const quietMs = Date.now() + 1200;
+        await scene.until(() => scene.attempts.length === 3 && Date.now() > quietMs);
+        await scene.admin.subscriptions.resetCursor(scene.topic, SUBSCRIPTION, "earliest").finally(rewound.resolve);
+        await scene.until(async () => scene.done.length > 3 && (await scene.backlog()) === 0);
+        expect(scene.done.join("")).toBe("123123");
+      },
+    }),
+  ),
   {
     name: "ends a key with its newest message after an unload in the middle of a batch",
     dependsOnOrder: true,
