@@ -15,15 +15,16 @@ export function rejectingStripped(stored: unknown, given: unknown, validated?: u
   }
   // An instance of a class can have private fields, which a proxy lacks.
   if (stored.constructor !== Object) return stored;
-  const get = (fields: Fields, name: string | symbol): unknown => {
-    const part = given[name];
-    if (name in fields) return rejectingStripped(fields[name], part, result[name]);
-    const isEmptied = name in result && result[name] === undefined;
-    if (part === undefined || typeof part === "function" || isEmptied) return undefined;
-    throw new TypeError(`it reads ${String(name)}, which the schema strips; add that field to the schema`);
-  };
   // A proxy of a frozen object must return its very fields.
-  return new Proxy(Object.isFrozen(stored) ? { ...stored } : stored, { get });
+  return new Proxy(Object.isFrozen(stored) ? { ...stored } : stored, {
+    get(fields, name): unknown {
+      const part = given[name];
+      if (name in fields) return rejectingStripped(fields[name], part, result[name]);
+      const isEmptied = name in result && result[name] === undefined;
+      if (part === undefined || typeof part === "function" || isEmptied) return undefined;
+      throw new TypeError(`it reads ${String(name)}, which the schema strips; add that field to the schema`);
+    },
+  });
 }
 
 function hasParts(value: unknown): value is Fields {
