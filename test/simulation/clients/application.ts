@@ -58,7 +58,16 @@ export class Application {
     this.name = plan.name;
     this.world = world;
     this.random = world.simulation.random.fork(plan.name);
-    this.record = { plan, observations: [], calls: [], receipts: [], stays: [], connects: [], socketBytesMax: 0 };
+    this.record = {
+      plan,
+      observations: [],
+      calls: [],
+      receipts: [],
+      rejections: [],
+      stays: [],
+      connects: [],
+      socketBytesMax: 0,
+    };
     this.#sites = sites;
     this.site = sites[0] as Site;
     this.role = roleOf(this);
@@ -97,10 +106,16 @@ export class Application {
     void this.#run();
   }
 
-  crash(): void {
+  /** Kills the process, and starts it again after a time. */
+  async restart(site: Site, afterMs: number): Promise<void> {
+    const { simulation } = this.world;
+    this.world.note(`crashes, and restarts on ${site.name}`, "none", { application: this.name }, afterMs);
     this.role.save?.();
-    this.world.simulation.crash(this.name);
+    simulation.crash(this.name);
     for (const call of this.record.calls) this.#end(call, "abandoned");
+    await sleep(simulation.clock, afterMs);
+    simulation.restart(this.name);
+    this.start(site);
   }
 
   freeze(what: string, durationMs: number): Promise<void> {
@@ -167,6 +182,10 @@ export class Application {
   }
 
   readonly onGap = ({ topic, reason }: Gap): void => this.observe({ kind: "gap", partition: shortName(topic), reason });
+
+  onRejected(label: string, { code, notStored }: PulsarError): void {
+    this.record.rejections.push({ label, code, notStored: notStored === true, atMs: this.world.nowMs });
+  }
 
   observe(seen: Observation): void {
     this.record.observations.push({ atMs: this.world.nowMs, ...seen });

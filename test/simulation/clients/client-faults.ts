@@ -97,14 +97,9 @@ const FAULTS: Readonly<Record<FaultName, ClientFault>> = {
   loopBlocked: ofApplication((application, _context, durationMs) => {
     application.blockMs = durationMs;
   }),
-  processRestarted: ofApplication(async (application, { world, simulation, random, sites }, durationMs) => {
-    const site = random.float() < 0.3 ? pick(random, sites) : application.site;
-    world.note(`crashes, and restarts on ${site.name}`, "none", { application: application.name }, durationMs);
-    application.crash();
-    await sleep(simulation.clock, durationMs);
-    simulation.restart(application.name);
-    application.start(site);
-  }),
+  processRestarted: ofApplication((application, { random, sites }, durationMs) =>
+    application.restart(random.float() < 0.3 ? pick(random, sites) : application.site, durationMs),
+  ),
   clusterSwitched: ofApplication((application, context, durationMs) => {
     const { site } = application;
     if (context.world.plan.failover === "automatic")

@@ -81,12 +81,24 @@ export interface Call extends Span {
   outcome: string;
 }
 
+/** A send that has failed. */
+export interface Rejection {
+  readonly label: string;
+  readonly code: string;
+  /** Whether the error says that the message is not stored. */
+  readonly notStored: boolean;
+  readonly atMs: number;
+}
+
 export interface ApplicationRecord {
   readonly plan: ApplicationPlan;
   readonly observations: (Observation & { atMs: number })[];
   readonly calls: Call[];
   /** The confirmed messages. `order` is the index of the call. */
   readonly receipts: (Copy & { order: number })[];
+  readonly rejections: Rejection[];
+  /** Whether an importer or a burster has rows left. */
+  hasRowsLeft?: boolean;
   /** The clusters that the application has used. */
   readonly stays: (Span & { cluster: string })[];
   readonly connects: { atMs: number; address: string }[];

@@ -75,7 +75,22 @@ export interface LeaderPlan {
   accessMode: "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 }
 
-type RolePlan = ReaderPlan | ConsumerPlan | SenderPlan | LeaderPlan | { role: "table"; receiverQueueSize: number };
+/** Sends many rows at once to a broker with a publish rate. */
+export interface BulkPlan {
+  /** An importer has a name, and repeats the same rows until all are confirmed. A burster sends new rows each time. */
+  role: "importer" | "burster";
+  rows: number;
+  blockIfQueueFull: boolean;
+  sendTimeoutMs: number;
+}
+
+type RolePlan =
+  | ReaderPlan
+  | ConsumerPlan
+  | SenderPlan
+  | LeaderPlan
+  | BulkPlan
+  | { role: "table"; receiverQueueSize: number };
 export type ApplicationPlan = RolePlan & { name: string };
 
 export interface ClientPlan {
@@ -99,12 +114,60 @@ export interface ClientPlan {
   discoveryMs: number;
   operationTimeoutMs: number;
   networkDelayMsMax: number;
+  /** Messages a second that each partition accepts. Only with it do brokers deduplicate. */
+  publishRate?: number;
   faults: FaultName[];
   faultEveryMs: number;
   applications: ApplicationPlan[];
 }
 
+/** The faults that leave a topic its messages and its partitions, on which a repeated import relies. */
+const BULK_FAULTS: readonly FaultName[] = [
+  "connectionsCut",
+  "connectionsStalled",
+  "clientCutOff",
+  "processFrozen",
+  "processRestarted",
+  "clusterUnreachable",
+  "brokerCrashed",
+  "topicUnloaded",
+  "topicMoved",
+];
+
 export function drawClientPlan(random: Random): ClientPlan {
+  const plan = drawFeedPlan(random);
+  const bulk = random.fork("bulk");
+  return bulk.float() < 0.15 ? withBulkSends(plan, bulk) : plan;
+}
+
+/** Replaces the applications of a plan with an importer and a burster. */
+function withBulkSends(plan: ClientPlan, random: Random): ClientPlan {
+  const faults = [pick(random, BULK_FAULTS), ...BULK_FAULTS.filter(() => random.float() < 0.15)];
+  const bulk = (role: BulkPlan["role"], rows: number[], blockIfQueueFull: boolean): ApplicationPlan => ({
+    name: role,
+    role,
+    rows: pick(random, rows),
+    blockIfQueueFull,
+    sendTimeoutMs: pick(random, [3_000, 5_000]),
+  });
+  return {
+    ...plan,
+    clusters: ["east"],
+    brokers: faults.includes("topicMoved") ? 2 : 1,
+    topics: [MAIN],
+    partitions: pick(random, [0, 2, 3]),
+    reshapes: false,
+    autoCreation: false,
+    entriesPerLedger: pick(random, [300, 50_000]),
+    packing: pick(random, ["single", "batches", "batches"] as const),
+    publishRate: pick(random, [100, 200]),
+    faults,
+    faultEveryMs: pick(random, [4_000, 15_000]),
+    applications: [bulk("importer", [100, 600], true), bulk("burster", [800, 2_500], random.float() < 0.5)],
+  };
+}
+
+function drawFeedPlan(random: Random): ClientPlan {
   const packing = pick(random, ["single", "batches", "batches", "chunks"] as const);
   // A seed with few kinds of faults leaves few excuses. Compaction does not support chunks.
   const share = pick(random, [0.1, 0.25, 0.5]);

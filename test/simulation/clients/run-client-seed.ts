@@ -8,6 +8,7 @@ import { checkClients, isComplete } from "./checkers/check-clients.ts";
 import { clientFaultsOf } from "./client-faults.ts";
 import { type ClientPlan, drawClientPlan } from "./client-plan.ts";
 import { ClientWorld, EPOCH_MS } from "./client-world.ts";
+import { bursterRole, importerRole } from "./roles/bulk-roles.ts";
 import { consumerRole } from "./roles/consumer-role.ts";
 import { ReaderRole } from "./roles/reader-role.ts";
 import { leaderRole, senderRole } from "./roles/sender-roles.ts";
@@ -68,7 +69,9 @@ function roleOf(application: Application): Role {
   if (plan.role === "reader") return new ReaderRole(application, plan);
   if (plan.role === "consumer") return consumerRole(application, plan);
   if (plan.role === "table") return tableRole(application, plan.receiverQueueSize);
-  return plan.role === "sender" ? senderRole(application, plan) : leaderRole(application, plan);
+  if (plan.role === "sender") return senderRole(application, plan);
+  if (plan.role === "leader") return leaderRole(application, plan);
+  return plan.role === "importer" ? importerRole(application, plan) : bursterRole(application, plan);
 }
 
 class ClientRun {

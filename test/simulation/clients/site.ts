@@ -49,6 +49,10 @@ export class Site implements BrokerContext {
         brokerDeleteInactiveTopicsEnabled: false,
         managedLedgerMaxEntriesPerLedger: plan.entriesPerLedger,
         managedLedgerMinLedgerRolloverTimeMinutes: 0,
+        ...(plan.publishRate && {
+          maxPublishRatePerTopicInMessages: plan.publishRate,
+          brokerDeduplicationEnabled: true,
+        }),
       },
     });
     const site: Site = new Site(world, name, cluster, storage);

@@ -129,6 +129,21 @@ export const CLIENT_MUTATIONS: readonly Mutation[] = [
     "countUntilSent(this.#context, connection, this.#queue.writtenBytes)",
     "void 0",
   ]),
+  defect("number an import by key", "a named import that starts again loses rows, and stores others twice", [
+    `${PRODUCING}/partition/batcher.ts`,
+    "producerName ?? initialSequenceId ?? messageRouter",
+    "messageRouter",
+  ]),
+  defect("ignore slow receipts", "a throttled burst times out with `blockIfQueueFull`", [
+    PRODUCER,
+    "this.#options.blockIfQueueFull ? this.#queue.progressMs",
+    "false ? 0",
+  ]),
+  defect("forget earlier connections", "a message that an earlier connection has stored is reported as not stored", [
+    `${PRODUCING}/partition/send-queue.ts`,
+    "send.wasWritten ? error",
+    "send.wasWritten && !send.inLimbo ? error",
+  ]),
   defect("keep a name that is taken", "a producer is locked out after a restart without data", [
     `${PRODUCING}/partition/producer-registration.ts`,
     "(inLimbo && mayBeOwn) || !this.forgetName()",

@@ -6,7 +6,7 @@ import { FLOOD_LIMIT_BYTES, PROBE_EVERY_MS } from "../client-plan.ts";
 import { type Checker, clustersIn, copiesOf, incidentsIn, nameOf, overlap } from "./evidence.ts";
 
 /** The time in which a waiting call succeeds after the cluster's return. */
-const RETURN_MS = 3_000;
+export const RETURN_MS = 3_000;
 /** The time by which a call may exceed its limit. */
 const LATE_MS = 250;
 /** The client tests a silent connection for 2 s. The broker then tests the previous producer's connection for 5 s. */

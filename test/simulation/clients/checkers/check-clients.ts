@@ -26,6 +26,7 @@ import {
   tablesKeepTheirKeys,
   valuesAreIntact,
 } from "./receiving-checkers.ts";
+import { eachRowIsStoredOnce, everyBurstEnds, notStoredIsTrue, slowBrokerIsNoFailure } from "./sending-checkers.ts";
 import { timelineOf } from "./timeline.ts";
 
 const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
@@ -40,6 +41,9 @@ const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
   tablesKeepTheirKeys,
   consumersSurvive,
   receiptsAreTrue,
+  notStoredIsTrue,
+  eachRowIsStoredOnce,
+  slowBrokerIsNoFailure,
   callsAreQuick,
   failuresHaveACause,
   limitsStartAtTheCall,
@@ -49,6 +53,7 @@ const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
 
 const AT_THE_END: Readonly<Record<string, Checker>> = {
   everyCallEnds,
+  everyBurstEnds,
   readersCatchUp,
   subscriptionsMissNothing,
   tablesEqualTheirTopic,

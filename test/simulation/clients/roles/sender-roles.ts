@@ -22,7 +22,8 @@ async function keepSending(application: Application, sending: Sending): Promise<
   const { send, sendTimeoutMs, untilMs = Number.POSITIVE_INFINITY, floods } = sending;
   const sends: Promise<unknown>[] = [];
   let failure: PulsarError | undefined;
-  const onError = (error: PulsarError): void => {
+  const onError = (label: string, error: PulsarError): void => {
+    application.onRejected(label, error);
     if (!["Timeout", "MemoryBufferIsFull"].includes(error.code)) failure ??= error;
   };
   while (world.isActive && world.nowMs < untilMs && failure === undefined) {
@@ -31,7 +32,12 @@ async function keepSending(application: Application, sending: Sending): Promise<
       const label = `${name}#${order}`;
       const item = drawItem(random, world.plan, label, VERSION, floods ? FLOOD_LIMIT_BYTES / 5 : 0);
       const sent = application.call("send", label, () => send(item), sendTimeoutMs);
-      sends.push(sent.then((id) => record.receipts.push({ label, place: placeOf(id), order }), onError));
+      sends.push(
+        sent.then(
+          (id) => record.receipts.push({ label, place: placeOf(id), order }),
+          (error) => onError(label, error),
+        ),
+      );
     }
     await application.pause(1_200);
   }
