@@ -31,6 +31,21 @@ it("adds no policy to a topic that has a subscription in the cluster", async () 
   await applied(0, site, write("", 'export default defineTopic("subscribed", { setup: {} });'), "--check");
 });
 
+it("leaves deduplication off on a topic that a producer with its own sequence ids already uses", async () => {
+  await using t = await startTestCluster({ clock: "virtual" });
+  await t.admin.subscriptions.create("orders", "billing", "earliest");
+  const shop = await t.createClient().createProducer({ topic: "orders", producerName: "shop" });
+  const place = (sequenceId: number) => shop.send(`order ${sequenceId}`, { sequenceId });
+  await place(5);
+  const module = write("", 'export default defineTopic("orders", { setup: {} });');
+  await applied(0, siteOf(t), module);
+  await applied(0, siteOf(t), module, "--yes");
+  await t.time.advance(1000);
+  for (const number of [7, 3, 9, 8]) await place(number);
+  const stored = (await t.messages("orders")).map((message) => message.text());
+  expect(stored).toEqual([5, 7, 3, 9, 8].map((number) => `order ${number}`));
+});
+
 it("reports a module that fails to load", async () => {
   const module = write("public/bad", 'defineTopic("t", { partitions: 2 });');
   expect(await applied(1, site, module)).toMatch(/\.mjs fails to load: .*no option "partitions"/);
