@@ -155,12 +155,13 @@ it.each(["abort", "nack"])("after its own %s, a message does not count the abort
   const batch = [await consumer.receive(), await consumer.receive(), await consumer.receive()];
   await t.settle();
   if (first === "nack") consumer.negativeAcknowledge(batch.shift());
-  await t.time.advance(61_000);
+  const transactions = [];
   for (const message of batch) {
-    const transaction = await t.client.newTransaction();
-    await consumer.acknowledge(message, { transaction });
-    await transaction.abort();
+    transactions.push(await t.client.newTransaction({ timeoutMs: 120_000 }));
+    await consumer.acknowledge(message, { transaction: transactions.at(-1) });
   }
+  await t.time.advance(61_000);
+  for (const transaction of transactions) await transaction.abort();
   await t.settle();
   let attempts = 1;
   for (; consumer.queuedMessages > 0; await t.time.advance(61_000)) {

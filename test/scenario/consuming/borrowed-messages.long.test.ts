@@ -466,7 +466,7 @@ it("an abort does not bring back a copy that was lost before the transaction", a
   await t.admin.topics.unload("jobs");
   await t.time.advance(1000);
   const transaction = await client.newTransaction();
-  await consumer.acknowledge(message, { transaction });
+  await expect(consumer.acknowledge(message, { transaction })).rejects.toMatchObject({ code: "TransactionConflict" });
   await transaction.abort();
   await t.time.advance(1000);
   expect(consumer.queuedMessages).toBe(0);
