@@ -241,7 +241,8 @@ export class JobHandler {
     const expiresMs = this.#world.nowMs + 500;
     const transaction = await task.newTransaction(500);
     await task.acknowledge({ transaction }).catch((error: PulsarError) => {
-      if (this.#world.nowMs >= expiresMs || error.retryable) attempt.outcome = "interrupted";
+      const isTakenBack = error.code === "TransactionConflict" && attempt.copy.attachment.lostMs < NEVER;
+      if (this.#world.nowMs >= expiresMs || error.retryable || isTakenBack) attempt.outcome = "interrupted";
       throw error;
     });
     if (kind === "open transaction") return;

@@ -122,7 +122,7 @@ export interface Attempt {
   writtenMs: number;
   /**
    * `unconfirmed` means that the write has succeeded, but the acknowledgement or the commit has not. `interrupted` means
-   * that the cluster was unavailable, or has let the transaction expire, before the planned failure.
+   * that the cluster was unavailable, has let the transaction expire, or has taken the message back before the planned failure.
    */
   outcome: "running" | "success" | "unconfirmed" | "interrupted" | FailureKind;
 }

@@ -14,6 +14,7 @@ import {
   type Violation,
   violationBy,
 } from "./evidence.ts";
+import { RESUME_MS } from "./outage-checkers.ts";
 import { countedRefusals, resumedMs } from "./probe-answers.ts";
 import { overtakesHeldJob, repeatsMixedBatch, waitsForJoiner } from "./version-limits.ts";
 
@@ -137,7 +138,10 @@ export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Ite
       next.worker.calls.find(
         ({ startMs, jobs }) => startMs >= goneMs && jobs.some((job) => job === next.job || isLater(job)),
       )?.startMs ?? next.startMs;
-    const freeMs = Math.max(sinceMs, resumedMs(next.worker, calledMs));
+    // Without a coordinator, no handler is called.
+    const outage = plan.trouble === "coordinator" ? history.trouble : undefined;
+    const coordinatedMs = outage !== undefined && outage.fromMs <= calledMs ? outage.untilMs + RESUME_MS : 0;
+    const freeMs = Math.max(sinceMs, resumedMs(next.worker, calledMs), coordinatedMs);
     if (calledMs <= freeMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
     if (waitsForJoiner(history, next.job, sinceMs + NOTICE_MS) && allows("classicJoinerWaits")) continue;
     const text = `although the removed job ${failed.job.id} has not held its key since ${sinceMs.toFixed(0)} ms`;
