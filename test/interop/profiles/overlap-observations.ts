@@ -82,15 +82,15 @@ async function overlap(subject: Subject, type: "Shared" | "Failover", script: st
 const SCRIPTS = {
   "a batch with a free message": "A 0:0, B 0:0, B 0:0-1, B 0, A 0:0, leave",
   "a batch that is held completely": "A 0:0, B 0:1-2, B 0:0, C 0:1, C 0, commit A, commit B, leave",
-  "a batch that one of two holders commits": "A 0:0-1, A 0:2, B 0:0-1, B 0:2, commit A, C 0:1",
+  "a batch that one of two holders commits": "A 0:0-1, B 0:2, C 0:0-1, C 0:2, commit A, D 0:1, D 0:2",
   "a message that one of two holders aborts": "A 0:0, B 0:1-2, C 0:0, abort C, D 0:1, D 0:0, leave",
   "a batch with a committed part": "A 0:0, commit A, B 0, B 0:0, B 0:1-2, C 0:0, C 0:1",
   "the first word of a large batch": "A 1:0-63, B 1:5, B 1:65, leave",
   "the last word of a large batch": "A 1:64-69, B 1:65, B 1:1, C 1:1, commit A, C 1:66",
   "a single message": "A 2, B 2, A 2, commit A, B 2, leave",
-  "the other entries of a rejected request": "A 2, B 0:0 3 2, abort B, leave, C 3, C 0:0",
+  "the other entries of a rejected request": "A 2, B 0:0 3 2, abort B, commit A, leave, C 3, C 0:0",
   "a rejected part of a batch": "A 0:0, B 0:0-1 2, C 0:1, leave",
-  "an entry that is repeated alone": "A 2, B 3 2, B 3, abort B, leave",
+  "an entry that is repeated alone": "A 2, B 3 2, B 3, abort B, commit A, leave",
 };
 
 export const OVERLAP_OBSERVATIONS: Readonly<Record<string, (subject: Subject) => Promise<unknown>>> =
