@@ -241,7 +241,11 @@ export class JobHandler {
     const expiresMs = this.#world.nowMs + 500;
     const transaction = await task.newTransaction(500);
     await task.acknowledge({ transaction }).catch((error: PulsarError) => {
-      const isTakenBack = error.code === "TransactionConflict" && attempt.copy.attachment.lostMs < NEVER;
+      // The transaction of an interrupted attempt stays open, and can still hold the message.
+      const followsInterruption =
+        attempt.job.attempts[attempt.job.attempts.indexOf(attempt) - 1]?.outcome === "interrupted";
+      const isTakenBack =
+        error.code === "TransactionConflict" && (attempt.copy.attachment.lostMs < NEVER || followsInterruption);
       if (this.#world.nowMs >= expiresMs || error.retryable || isTakenBack) attempt.outcome = "interrupted";
       throw error;
     });
