@@ -134,10 +134,9 @@ const BULK_FAULTS: readonly FaultName[] = [
   "topicMoved",
 ];
 
-export function drawClientPlan(random: Random): ClientPlan {
+export function drawClientPlan(random: Random, seed: number): ClientPlan {
   const plan = drawFeedPlan(random);
-  const bulk = random.fork("bulk");
-  return bulk.float() < 0.15 ? withBulkSends(plan, bulk) : plan;
+  return seed % 8 === 0 ? withBulkSends(plan, random) : plan;
 }
 
 /** Replaces the applications of a plan with an importer and a burster. */

@@ -31,7 +31,7 @@ export function runClientSeed(options: SeedOptions<ClientPlan>): Promise<ClientS
   const { seed, onLine } = options;
   return playSeed(options, {
     stream: "client plan",
-    drawPlan: drawClientPlan,
+    drawPlan: (random) => drawClientPlan(random, seed),
     start(plan, random) {
       const faults = {
         network: { delayMsMin: 0.1, delayMsMax: plan.networkDelayMsMax },
