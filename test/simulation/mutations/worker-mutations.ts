@@ -172,8 +172,8 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   {
     ...defect("acknowledge after lost acknowledgements", "the broker repeats only the older message of a key", [
       OLD_CALLS,
-      "partition.acks.dropAfterLoss(isOrderly && !partition.acks.pending)",
-      "false",
+      "onDetached(isOrderly: boolean): void {",
+      "onDetached(isOrderly: boolean): void { if (!isOrderly) return;",
     ]),
     // Only one of several thousand seeds finds it.
     firstSeed: 7301,
