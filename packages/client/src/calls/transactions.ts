@@ -1,8 +1,10 @@
-import { CoordinatedTransaction, resolveTransactionTimeout } from "../coordinators/coordinated-transaction.ts";
+import type { CoordinatedTransaction } from "../coordinators/coordinated-transaction.ts";
 import { OpenTransactions } from "../coordinators/open-transactions.ts";
-import { TransactionCoordinators } from "../coordinators/transaction-coordinators.ts";
+import { resolveTransactionTimeout } from "../coordinators/transaction-checks.ts";
+import type { TransactionCoordinators } from "../coordinators/transaction-coordinators.ts";
 import type { ClientCore } from "../core/client-core.ts";
 import { forCallerOf } from "../errors/caller-errors.ts";
+import { loaded } from "../kit/loaded.ts";
 import type { Transaction, TransactionOptions } from "../transactions/transaction.ts";
 
 export function newTransaction(core: ClientCore, options: TransactionOptions | undefined): Promise<Transaction> {
@@ -20,13 +22,16 @@ export function beginTransaction(
 }
 
 async function request(core: ClientCore, timeoutMs: number): Promise<CoordinatedTransaction> {
-  if (core.coordinators?.areLeft !== false) core.coordinators = new TransactionCoordinators(core.context);
-  const coordinators = core.coordinators;
-  const { clock } = core.context.runtime;
-  const requestedMs = clock.monotonicMs();
-  const id = await coordinators.begin(timeoutMs).catch((error: unknown) => {
+  const coordinators = core.coordinators?.areLeft === false ? core.coordinators : await openCoordinators(core);
+  const transaction = await coordinators.begin(timeoutMs).catch((error: unknown) => {
     if (!coordinators.areLeft) throw error;
   });
-  if (id === undefined) return request(core, timeoutMs);
-  return new CoordinatedTransaction(coordinators, clock, id, { timeoutMs, requestedMs });
+  return transaction ?? request(core, timeoutMs);
+}
+
+/** Loads the code for transactions on demand, because few pages have them. */
+async function openCoordinators(core: ClientCore): Promise<TransactionCoordinators> {
+  const code = await loaded(core.runtime, import("../coordinators/transaction-coordinators.ts"));
+  if (core.coordinators?.areLeft !== false) core.coordinators = new code.TransactionCoordinators(core.context);
+  return core.coordinators;
 }

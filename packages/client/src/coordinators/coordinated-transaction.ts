@@ -17,9 +17,8 @@ import {
 } from "../errors/errors.ts";
 import { mayBeStored, notStored } from "../errors/not-stored.ts";
 import { outageOf } from "../errors/outage.ts";
-import { checkOptions, duration } from "../options/check-options.ts";
 import { checkIgnored, rejectIgnored } from "../options/ignored-argument.ts";
-import type { Transaction, TransactionOptions, TransactionState } from "../transactions/transaction.ts";
+import type { Transaction, TransactionState } from "../transactions/transaction.ts";
 import type { TransactionId } from "../transactions/transaction-id.ts";
 import type { TransactionCoordinators } from "./transaction-coordinators.ts";
 
@@ -353,10 +352,4 @@ export class CoordinatedTransaction implements Transaction {
     const timedOut = this.#state === "TIMED_OUT" ? ` after ${this.#timeoutMs} ms` : "";
     throw new PulsarError("InvalidTxnStatus", `${this} is ${this.#state.toLowerCase().replace("_", " ")}${timedOut}`);
   }
-}
-
-/** Returns the timeout in ms, or the default. Throws `InvalidConfigurationError` for an invalid timeout. */
-export function resolveTransactionTimeout(options: TransactionOptions | undefined, what = "newTransaction"): number {
-  checkOptions(what, options, { timeoutMs: true });
-  return duration("timeoutMs", options?.timeoutMs, 60_000, 1);
 }

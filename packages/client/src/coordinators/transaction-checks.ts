@@ -2,6 +2,8 @@
 import { hasIdentity } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { asOutage } from "../errors/outage.ts";
+import { checkOptions, duration } from "../options/check-options.ts";
+import type { TransactionOptions } from "../transactions/transaction.ts";
 import type { CoordinatedTransaction } from "./coordinated-transaction.ts";
 
 /**
@@ -11,6 +13,12 @@ import type { CoordinatedTransaction } from "./coordinated-transaction.ts";
 export function checkTransaction(value: unknown): CoordinatedTransaction | undefined {
   if (value === undefined || hasIdentity<CoordinatedTransaction>(value, "CoordinatedTransaction")) return value;
   throw new InvalidConfigurationError("transaction must be a transaction created by client.newTransaction");
+}
+
+/** Returns the timeout in ms, or the default. Throws `InvalidConfigurationError` for an invalid timeout. */
+export function resolveTransactionTimeout(options: TransactionOptions | undefined, what = "newTransaction"): number {
+  checkOptions(what, options, { timeoutMs: true });
+  return duration("timeoutMs", options?.timeoutMs, 60_000, 1);
 }
 
 /**

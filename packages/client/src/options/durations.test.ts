@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { resolveBatchPolicy } from "../consuming/options/batch-receive-policy.ts";
 import { resolveReconsume } from "../consuming/options/reconsume-options.ts";
 import { resolveConsumerOptions } from "../consuming/options/resolve-consumer-options.ts";
-import { resolveTransactionTimeout } from "../coordinators/coordinated-transaction.ts";
+import { resolveTransactionTimeout } from "../coordinators/transaction-checks.ts";
 import { resolveClientOptions } from "../core/client-options.ts";
 import { resolveProducerOptions } from "../producing/options/producer-options.ts";
 import { outcome, startFixture } from "../testing/fixture.ts";

@@ -1,6 +1,6 @@
-import type { AckObserver } from "@pulsewire/runtime";
+import { type AckObserver, hasIdentity } from "@pulsewire/runtime";
 import type { FailurePace } from "../../context/failure-pace.ts";
-import { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
+import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
 import { checkTransaction } from "../../coordinators/transaction-checks.ts";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
@@ -124,7 +124,7 @@ function isSeveral(target: Target | readonly Target[]): target is readonly Targe
 function transactionOf(call: string, options: AcknowledgeOptions | undefined): CoordinatedTransaction | undefined {
   // A number is the index of `messages.map(consumer.acknowledge.bind(consumer))`.
   if (options === undefined || typeof options === "number") return undefined;
-  if (options instanceof CoordinatedTransaction) {
+  if (hasIdentity<CoordinatedTransaction>(options, "CoordinatedTransaction")) {
     throw new InvalidConfigurationError(
       `the second argument of ${call} must be { transaction }, not the transaction itself`,
     );

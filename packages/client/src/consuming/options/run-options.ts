@@ -1,4 +1,4 @@
-import { resolveTransactionTimeout } from "../../coordinators/coordinated-transaction.ts";
+import { resolveTransactionTimeout } from "../../coordinators/transaction-checks.ts";
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
 import {
