@@ -252,7 +252,11 @@ export class JobHandler {
     if (kind === "open transaction") return;
     if (kind === "conflict") {
       await using other = await task.newTransaction(500);
-      await task.acknowledge({ transaction: other });
+      await task.acknowledge({ transaction: other }).catch((error: PulsarError) => {
+        const isLost = attempt.copy.attachment.lostMs < NEVER;
+        if (isLost && error.message.includes("has taken the message back")) attempt.outcome = "interrupted";
+        throw error;
+      });
       return;
     }
     await transaction.abort();
