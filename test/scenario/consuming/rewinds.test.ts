@@ -23,7 +23,7 @@ const WAYS = {
 };
 
 /** Starts a worker that has finished `a1 b1 a2 b2`, and has been busy with `a3` for a while. The letter of a text is its key. */
-async function start(way, options = {}, slow = "a3") {
+async function start(way, options = {}, slow = "a3", quietMs = 0) {
   const logged = await startLogged(
     { settings: { activeConsumerFailoverDelayTimeMillis: 0 } },
     { startingBackoffIntervalMs: 500 },
@@ -48,6 +48,7 @@ async function start(way, options = {}, slow = "a3") {
     await t.time.advance(2000);
   };
   await send("a1 b1 a2 b2");
+  await t.time.advance(quietMs);
   await send(slow);
   return {
     ...logged,
@@ -116,14 +117,40 @@ describe("a call that outlives a rewind", () => {
     await Promise.all([s.consumer.seek(MessageId.earliest), s.t.time.advance(1000)]);
     expect(await s.finish(0)).toEqual(["a1 a2 a3 a1 a2 a3", "b1 b2 b1 b2", 0]);
   });
+});
 
-  it("is repeated although its acknowledgement was waiting for its group", async () => {
-    await using s = await start("run", { acknowledgmentGroupTimeMs: 20_000, batchIndexAckEnabled: false });
-    await s.t.time.advance(20_000);
+describe.each([
+  ["run", "Key_Shared"],
+  ["runBatches", "Failover"],
+  ["a run that acknowledges cumulatively", undefined],
+])("a call of %s whose acknowledgement waits for its group", (way, type) => {
+  /** Leaves the acknowledgements of `a3 c1 b3 b4` unsent. */
+  async function finished() {
+    const s = await start(way, { type, acknowledgmentGroupTimeMs: 20_000 }, "a3", 22_000);
     await s.finish(0);
+    await s.send("c1 b3 b4");
+    return s;
+  }
+
+  it("is repeated after a rewind", async () => {
+    await using s = await finished();
     await s.rewind();
-    expect((await s.finish(40_000))[0]).toBe("a1 a2 a3 a1 a2 a3");
+    expect(await s.finish(40_000)).toEqual(["a1 a2 a3 a1 a2 a3", "b1 b2 b3 b4 b1 b2 b3 b4", 0]);
   });
+
+  if (type === undefined) return;
+  it("is not repeated after an unload", async () => {
+    await using s = await finished();
+    await s.t.admin.topics.unload("jobs");
+    expect(await s.finish(40_000)).toEqual(["a1 a2 a3", "b1 b2 b3 b4", 0]);
+  });
+});
+
+it("repeats no running call after an unload because an earlier acknowledgement of its key was unsent", async () => {
+  await using s = await start("run", { acknowledgmentGroupTimeMs: 20_000 });
+  await s.t.admin.topics.unload("jobs");
+  await s.finish(2000);
+  expect(await s.finish(40_000)).toEqual(["a1 a2 a3", "b1 b2", 0]);
 });
 
 it("acknowledges a call that outlives a takeover, so that its drain is complete", async () => {

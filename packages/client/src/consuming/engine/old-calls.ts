@@ -1,7 +1,10 @@
-import { comparePlaces } from "../partition/entries/places.ts";
+import { comparePlaces, entryKey } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { laneKeyOf } from "../subscription/letters/returned-letter.ts";
 import type { Loans } from "./loans.ts";
+
+/** Maximum number of deliveries to look through for the entries of unsent acknowledgements. Later ones are repeated. */
+const DELIVERIES_MAX = 10_000;
 
 /**
  * Decides about the acknowledgements of calls that have outlived their attachment, for a consumer that keeps the order of keys.
@@ -13,7 +16,8 @@ import type { Loans } from "./loans.ts";
  * 4. The broker redelivers only v1, which overwrites v2.
  *
  * If acknowledgements may have been lost, the broker has to redeliver v2 too. Otherwise, a rewind looks like an unload,
- * until the key's next delivery: an unload repeats v2, and a rewind starts earlier.
+ * until the key's next delivery: an unload repeats v2, and a rewind starts earlier. The same holds for a call that has
+ * ended so shortly before that its acknowledgement is unsent.
  */
 export class OldCalls {
   readonly #loans: Loans;
@@ -23,6 +27,9 @@ export class OldCalls {
   readonly #undecided = new Map<string, ReceivedMessage[]>();
   /** The messages whose keys have started again at an earlier one. */
   readonly #rewound = new WeakSet<ReceivedMessage>();
+
+  /** The entries whose acknowledgements were unsent, and the keys that other messages have started again since. */
+  #unsent: { readonly entries: Set<string>; readonly keys: Set<string | undefined>; deliveries: number } | undefined;
 
   constructor(loans: Loans) {
     this.#loans = loans;
@@ -36,11 +43,17 @@ export class OldCalls {
   /** Called when the attachment has ended. */
   onDetached(isOrderly: boolean): void {
     const { partition, table } = this.#loans;
+    const { acks } = partition;
+    const unsent = acks.unsentEntries;
     this.#undecided.clear();
-    // An unsent acknowledgement has no key that could decide about it.
-    if (partition.acks.dropAfterLoss(isOrderly && !partition.acks.pending)) {
+    this.#unsent = undefined;
+    if (acks.dropAfterLoss(isOrderly && unsent !== undefined) || unsent === undefined) {
       this.#dropAll();
       return;
+    }
+    if (unsent.length > 0) {
+      this.#unsent = { entries: new Set(unsent.map(entryKey)), keys: new Set(), deliveries: 0 };
+      acks.dropAfterLoss(false);
     }
     for (const { attempt, place } of table.all()) {
       if (attempt === undefined || !(place instanceof ReceivedMessage)) continue;
@@ -55,11 +68,16 @@ export class OldCalls {
   onMoved(): void {
     for (const messages of this.#undecided.values()) this.#onRewound(messages);
     this.#undecided.clear();
+    this.#unsent = undefined;
   }
 
   onDelivered(messages: readonly ReceivedMessage[]): void {
+    if (this.#undecided.size === 0 && this.#unsent === undefined) return;
     for (const message of messages) {
-      if (this.#undecided.size === 0) return;
+      if (this.#isFinished(message)) {
+        this.#loans.history.onAcknowledged(message);
+        continue;
+      }
       const key = laneKeyOf(message) as string;
       const waiting = this.#undecided.get(key);
       this.#undecided.delete(key);
@@ -74,7 +92,19 @@ export class OldCalls {
     return this.#undecided.get(laneKeyOf(delivery) as string)?.includes(delivery) === true ? "waits" : undefined;
   }
 
+  /** Returns whether a delivery only lacks its unsent acknowledgement, and follows no other message of its key. */
+  #isFinished(message: ReceivedMessage): boolean {
+    if (this.#unsent === undefined) return false;
+    const { entries, keys } = this.#unsent;
+    if (++this.#unsent.deliveries > DELIVERIES_MAX) this.#unsent = undefined;
+    const key = laneKeyOf(message);
+    if (entries.has(entryKey(message)) && !keys.has(key)) return true;
+    if (key !== undefined) keys.add(key);
+    return false;
+  }
+
   #dropAll(): void {
+    this.#unsent = undefined;
     this.#acknowledgesFrom = this.#loans.partition.generation;
   }
 

@@ -248,6 +248,11 @@ export class AckTracker {
     return true;
   }
 
+  /** The entries whose acknowledgements wait to be sent. `undefined` if a cumulative one waits. */
+  get unsentEntries(): readonly ChunkPlace[] | undefined {
+    return this.#cumulative === undefined ? this.#individual : undefined;
+  }
+
   /** Returns the result of an acknowledgement that is not sent, because its attachment has ended. */
   drop(): Promise<void> {
     this.hasDropped ||= this.#resends;
