@@ -1,3 +1,4 @@
+import { EVENTS } from "./ordinary/days.ts";
 import type { Measures } from "./ordinary/measures.ts";
 import type { Runs } from "./ordinary/observations.ts";
 
@@ -12,4 +13,17 @@ interface DeliberateChange {
 }
 
 /** The deliberate changes since the last release. Empty this list when you record a release. */
-export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [];
+export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
+  {
+    upgradeStep: "After a rewind, a key that stays with its worker ends with its newest message.",
+    // An acknowledgement that meets an unload waits until its message comes again. Two trades have six orders.
+    allows({ plan, baseline }) {
+      const keepsOrder = plan.program.parts.some(
+        (part) => part.role === "worker" && part.type !== "Shared" && !/receive|listener|compat/.test(part.way),
+      );
+      const unloads = plan.day.events.reduce((sum, name) => sum + (EVENTS[name].unloads ?? 0), 0);
+      const entryBytes = Math.max(0, ...baseline.traffic.entries.map(({ bytes }) => bytes));
+      return { "needless dispatched bytes": keepsOrder ? unloads * 6 * entryBytes : 0 };
+    },
+  },
+];

@@ -191,8 +191,8 @@ export interface BrokerSettings
   /** Minutes after which a topic continues in a new ledger. Default: 240. */
   managedLedgerMaxLedgerRolloverTimeMinutes: number;
   /**
-   * Maximum number of ranges of individually acknowledged messages that are stored per subscription.
-   * Default: 2,147,483,647, which stores all (Pulsar 4.2: 10,000).
+   * Maximum number of ranges of individually acknowledged messages that are stored per subscription. The default stores
+   * all. Default: 2,147,483,647 (Pulsar 4.2: 10,000).
    */
   managedLedgerMaxUnackedRangesToPersist: number;
   /**
