@@ -51,6 +51,21 @@ test("lets a message of classic Key_Shared overtake only one that another worker
   expect(story.judge(keysStartInOrder)).toEqual({ reported: [3], excused: { classicKeyOvertakes: 1 } });
 });
 
+test("lets a message of classic Key_Shared overtake an unseen one only during a stall", () => {
+  const story = new Story({ type: "Key_Shared", ordered: true, maxRedeliverCount: undefined }, [
+    ["a", "1:0"],
+    ["a", "1:1"],
+    ["b", "1:2"],
+    ["b", "1:3"],
+  ]);
+  story.history.incidents.push({ what: "connectionsStalled", effect: "disruption", fromMs: 0, untilMs: 500 });
+  for (const id of [1, 3]) {
+    story.deliver(1, `1:${id}`, 300 * id);
+    story.handle(1, id, 300 * id);
+  }
+  expect(story.judge(keysStartInOrder)).toEqual({ reported: [3], excused: { classicKeyOvertakes: 1 } });
+});
+
 test("lets a drain start only what a begun batch needs", () => {
   const story = new Story({ type: "Key_Shared", ordered: true }, BATCH_AND_SINGLE);
   for (const entry of ["1:0", "1:1"]) story.deliver(0, entry, 0);

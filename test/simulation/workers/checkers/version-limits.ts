@@ -126,7 +126,10 @@ export function overtakesHeldJob(history: WorkerHistory, { worker, copy }: Attem
   );
   const own = entriesOf(earlier).flatMap((entry) => copiesAt(worker, entry, copy.arrivedMs));
   const isHeldByFormer = isKept && own.length > 0 && own.every(({ attachment }) => attachment !== copy.attachment);
-  return hasClassicKeyShared(plan) && (isHeldByFormer || workers.some((other) => other !== worker && holds(other)));
+  // A message that the broker has sent into a stalled connection reaches no worker.
+  const isHeldUnseen = isKept && !workers.some(holds);
+  const isHeldByOther = workers.some((other) => other !== worker && holds(other));
+  return hasClassicKeyShared(plan) && (isHeldByFormer || isHeldUnseen || isHeldByOther);
 }
 
 /** Returns whether a classic Key_Shared subscription with several workers still keeps a job from them at a time. */
