@@ -20,6 +20,7 @@ describe.each([
   ["a copy", (inner) => ({ ...inner, encode: (value) => inner.encode(value) })],
   ["a spy", (inner) => vi.spyOn(inner, "encode") && inner],
   ["a wrapper that copies the value", (inner) => ({ ...inner, encode: (value) => inner.encode({ ...value }) })],
+  ["a wrapper that copies the bytes", (inner) => ({ ...inner, encode: (value) => Buffer.from(inner.encode(value)) })],
   ["a wrapper that compresses", (inner) => ({ ...inner, encode: (value) => gzipSync(inner.encode(value)) })],
   ["a wrapper that cannot decode", (inner) => ({ encode: (value) => inner.encode({ ...value }), decode: unusable })],
   [
@@ -69,6 +70,14 @@ describe("a key function gets the mask that a wrapper has applied", () => {
     const schema = { ...inner, encode: ({ card }) => inner.encode({ card: mask(card) }) };
     expect(keyOf(schema, ({ card }) => card, PAYMENT)).toBe("****1234");
     expect(() => keyOf(schema, ({ tenant }) => `${tenant}`, PAYMENT)).toThrow("it reads tenant");
+  });
+
+  it.each([
+    ["in its own JSON", () => (value) => Buffer.from(JSON.stringify({ card: mask(value.card) }))],
+    ["in the payload", (inner) => (value) => Buffer.from(`${Buffer.from(inner.encode(value))}`.replace(CARD, mask))],
+  ])("%s", (_, wrap) => {
+    const inner = jsonSchema();
+    expect(keyOf({ ...inner, encode: wrap(inner) }, ({ card }) => card, PAYMENT)).toBe("****1234");
   });
 
   it("to a string", () => {

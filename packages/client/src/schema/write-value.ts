@@ -1,3 +1,4 @@
+import { sameBytes } from "@pulsewire/runtime";
 import { rejectingStripped } from "@pulsewire/schemas";
 import { type EncoderCall, isTextDecoder, recordingCalls, type Stored, writerOf } from "../kit/text-codec.ts";
 import type { Schema } from "./schema.ts";
@@ -16,20 +17,25 @@ export function writeValue(
   if (stored === undefined) return schema.encode(value as never);
   const calls: EncoderCall[] = [];
   const data = recordingCalls(calls, () => schema.encode(value as never));
-  // A wrapper can also compress its payload, or encode a second value for a log.
-  const call = calls.find((one) => one.data === data) ?? calls.at(-1);
-  // A schema of the application has no such call, or only turns its own text into bytes.
-  if (call === undefined || data === null || typeof call.given !== typeof value) return data;
-  stored.value = call.given === value ? call.value : rejectingStripped(changedValue(schema, data, call), value);
+  if (data !== null) stored.value = storedValue(schema, value, data, calls);
   return data;
 }
 
-/** Returns the stored value of a wrapper that has passed on another value, such as a masked copy or an envelope. */
-function changedValue(schema: Schema<never, unknown>, data: Uint8Array, call: EncoderCall): unknown {
+/** Returns the value that a payload holds, given the calls of this package's `encode` functions that have led to it. */
+function storedValue(schema: Schema<never, unknown>, value: unknown, data: Uint8Array, calls: EncoderCall[]): unknown {
+  // A schema of the application has no such call, or only turns its own text into bytes.
+  const inner = calls.filter(({ given }) => typeof given === typeof value);
+  // A wrapper can also compress or edit its payload, or encode a second value for a log.
+  const exact = inner.find((one) => sameBytes(one.data as Uint8Array, data));
+  const call = exact ?? inner.at(-1);
+  const isChanged = call !== undefined && call.given !== value;
   try {
-    // Only the application's own `decode` can open an envelope. That of a JSON schema would apply transforms.
-    return isTextDecoder(schema.decode) ? call.value : schema.decode(data);
+    // The `decode` of a JSON schema applies transforms, so it is the last resort. Only the application's can open an envelope.
+    const decodes = isTextDecoder(schema.decode) ? exact === undefined : isChanged;
+    if (decodes) return rejectingStripped(schema.decode(data), value);
   } catch {
-    return call.value;
+    // A wrapper can lack a matching `decode`.
   }
+  if (call === undefined) return value;
+  return isChanged ? rejectingStripped(call.value, value) : call.value;
 }
