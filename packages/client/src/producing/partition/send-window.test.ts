@@ -38,12 +38,43 @@ describe("the window", () => {
     const { clock, sendBatches, confirmNext, unconfirmed } = await startSilent();
     await sendBatches(9);
     expect(unconfirmed()).toBe(2);
+    await confirmNext(1);
     await clock.advance(1000);
-    await confirmNext(2);
+    await confirmNext(1);
     expect(unconfirmed()).toBe(4);
     await clock.advance(1001);
     await confirmNext(3);
     expect(unconfirmed()).toBe(2);
+  });
+
+  it.each([
+    [1200, [2, 4, 8]],
+    [3000, [2, 4, 8]],
+    [3001, [2, 2, 2]],
+  ])("with receipts that always take %i ms, has the sizes %j", async (latencyMs, expected) => {
+    const { clock, sendBatches, confirmNext, unconfirmed } = await startSilent();
+    await sendBatches(16);
+    const sizes = [unconfirmed()];
+    for (const _ of numbers(2)) {
+      await clock.advance(latencyMs);
+      await confirmNext(unconfirmed());
+      sizes.push(unconfirmed());
+    }
+    expect(sizes).toEqual(expected);
+  });
+
+  it("grows again if the broker stays slower than it was", async () => {
+    const { clock, sendBatches, confirmNext, unconfirmed } = await startSilent();
+    await sendBatches(3);
+    await confirmNext(3);
+    await sendBatches(30);
+    const sizes = [];
+    for (const _ of numbers(3)) {
+      await clock.advance(1500);
+      await confirmNext(unconfirmed());
+      sizes.push(unconfirmed());
+    }
+    expect(sizes).toEqual([2, 4, 8]);
   });
 
   it("starts at 1 MiB, and lets a larger entry go alone", async () => {

@@ -3,8 +3,10 @@ import type { PendingSend } from "./pending-send.ts";
 /** The smallest window, which holds a full batch by default. */
 const MESSAGES_MIN = 1000;
 const BYTES_MIN = 1024 * 1024;
-/** A receipt that takes more ms shows that entries wait at the broker. */
+/** A receipt that takes this many ms more than one of the smallest window shows that entries wait at the broker. */
 const PROMPT_MS = 1000;
+/** The longest time in ms that distance or a slow disk explains. A slower broker gets only the smallest window. */
+const LATENCY_MS_MAX = 2000;
 
 /**
  * Limits the entries that a producer has written without a receipt. A throttled broker reads them late and stores them even
@@ -19,27 +21,35 @@ export class SendWindow {
   #bytes = 0;
   /** Whether an entry has had to wait since the window was last empty. Only then does the window need to grow. */
   #isLimiting = false;
+  /** The entry that measures the latency. It was written while the window had its smallest size. */
+  #probe: PendingSend | undefined;
+  #latencyMs = 0;
 
   /** Takes room for an entry. Returns false if there is none. An entry of any size can go alone. */
-  take({ count, payload }: PendingSend): boolean {
+  take(send: PendingSend): boolean {
+    const { count, payload } = send;
     if (this.#messages === 0) this.#isLimiting = false;
     else if (this.#messages + count > this.#messagesMax || this.#bytes + payload.length > this.#bytesMax) {
       this.#isLimiting = true;
       return false;
     }
+    if (this.#messagesMax === MESSAGES_MIN) this.#probe ??= send;
     this.#messages += count;
     this.#bytes += payload.length;
     return true;
   }
 
-  release({ count, payload }: PendingSend): void {
-    this.#messages -= count;
-    this.#bytes -= payload.length;
+  release(send: PendingSend): void {
+    if (send === this.#probe) this.#probe = undefined;
+    this.#messages -= send.count;
+    this.#bytes -= send.payload.length;
   }
 
   /** Adapts the size to a receipt that has arrived `ageMs` after its entry was written. */
-  onReceipt({ count, payload }: PendingSend, ageMs: number): void {
-    if (ageMs > PROMPT_MS) this.shrink();
+  onReceipt(send: PendingSend, ageMs: number): void {
+    const { count, payload } = send;
+    if (send === this.#probe) this.#latencyMs = Math.min(ageMs, LATENCY_MS_MAX);
+    if (ageMs > this.#latencyMs + PROMPT_MS) this.shrink();
     else if (this.#isLimiting) {
       this.#messagesMax += count;
       this.#bytesMax += payload.length;
