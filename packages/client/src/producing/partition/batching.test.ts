@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { stringSchema } from "../../schema/primitive-schemas.ts";
 import { isSettled, startFixture } from "../../testing/fixture.ts";
 import { numbers, start } from "../../testing/producer-fixture.ts";
+import { defineTopic } from "../options/topic-definition.ts";
 
 describe("batching", () => {
   it("sends messages within the delay as one entry", async () => {
@@ -64,6 +66,19 @@ describe("batching", () => {
     for (const message of [{ data: "none" }, ...keyed]) void producer.send(message);
     await producer.flush();
     expect(broker.sent.map((s) => s.texts)).toEqual([["none"], ["a1", "a2"], ["b1"], ["a3"]]);
+  });
+
+  it.each([
+    ["ao bo ax bo ao", "ao bo bo|ax|ao"],
+    ["a- ax a- b- b-", "a-|ax|a-|b- b-"],
+    ["bx a- ax bx", "bx|a-|ax bx"],
+  ])("by default keeps the order of a key across ordering keys: %s", async (texts, batches) => {
+    const { broker, client } = await startFixture();
+    const topic = defineTopic("t", { schema: stringSchema(), key: (text) => text[0] });
+    const producer = await client.createProducer({ topic });
+    for (const text of texts.split(" ")) void producer.send(text, text[1] === "-" ? {} : { orderingKey: text[1] });
+    await producer.flush();
+    expect(broker.sent.map((s) => s.texts.join(" ")).join("|")).toBe(batches);
   });
 
   it("by key keeps text, bytes and a missing key apart", async () => {
