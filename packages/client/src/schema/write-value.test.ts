@@ -86,6 +86,12 @@ describe("a key function gets the mask that a wrapper has applied", () => {
   });
 });
 
+it("gives a key function the Date of a wrapper that adds a field and has its own decode", () => {
+  const { encode, decode } = jsonSchema();
+  const schema = { encode: (value) => encode({ ...value, version: 2 }), decode: (data) => decode(data) };
+  expect(keyOf(schema, ({ at }) => `${at.getTime()}`, { at: new Date(5) })).toBe("5");
+});
+
 it("gives a key function the content of an envelope", () => {
   const inner = jsonSchema(z.object({ version: z.number(), data: Payment }));
   const schema = { encode: (data) => inner.encode({ version: 1, data }), decode: (data) => inner.decode(data).data };

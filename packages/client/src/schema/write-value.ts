@@ -31,11 +31,16 @@ function storedValue(schema: Schema<never, unknown>, value: unknown, data: Uint8
   const isChanged = call !== undefined && call.given !== value;
   try {
     // The `decode` of a JSON schema applies transforms, so it is the last resort. Only the application's can open an envelope.
-    const decodes = isTextDecoder(schema.decode) ? exact === undefined : isChanged;
+    const decodes = isTextDecoder(schema.decode) ? exact === undefined : isChanged && lacksFields(call.value, value);
     if (decodes) return rejectingStripped(schema.decode(data), value);
   } catch {
     // A wrapper can lack a matching `decode`.
   }
   if (call === undefined) return value;
   return isChanged ? rejectingStripped(call.value, value) : call.value;
+}
+
+/** Returns whether a stored value can be an envelope of the given one. */
+function lacksFields(stored: unknown, given: unknown): boolean {
+  return Object.keys(Object(given)).some((name) => !(name in Object(stored)));
 }
