@@ -8,3 +8,7 @@ it.each([new Set([1]), new Map(), /a/, new Error("x"), Promise.resolve()])("find
 it("accepts what JSON turns into null", () => {
   expect(() => checkNothingEmptied({ a: [Number.NaN, 1 / 0, undefined, new Date("")], b: 1n })).not.toThrow();
 });
+
+it("accepts an error with fields, which JSON keeps", () => {
+  expect(() => checkNothingEmptied({ error: Object.assign(new Error("x"), { code: 404 }) })).not.toThrow();
+});

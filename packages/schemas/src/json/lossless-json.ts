@@ -18,7 +18,7 @@ export function losslessText(value: unknown, write?: (value: unknown) => string)
 
 /** Throws with the path of a part that JSON would empty, such as a `Set`. Accepts a part that would become `null`. */
 export function checkNothingEmptied(value: unknown): void {
-  check(value, [], 0, isEmptied);
+  check(value, [], 0, (part) => isEmptied(part, false));
 }
 
 /**
@@ -56,14 +56,15 @@ function isLost(value: unknown, isItem: boolean): boolean {
   if (typeof value === "number") return !Number.isFinite(value);
   // JSON leaves out a field with such a value, but writes `null` for an item.
   if (typeof value !== "object") return isItem && /undefined|function|symbol/.test(typeof value);
-  return isEmptied(value);
+  return isEmptied(value, true);
 }
 
-function isEmptied(value: unknown): boolean {
+/** @param withMessages Whether an error counts although it has fields, because JSON leaves its message out. */
+function isEmptied(value: unknown, withMessages: boolean): boolean {
   if (typeof value !== "object" || value === null) return false;
   if (Array.isArray(value) || value.constructor === Object || isBytes(value)) return false;
   const name = classOf(value);
-  if (value instanceof Error || /^(Set|Map|Error)$/.test(name)) return true;
+  if (/^(Set|Map)$/.test(name) || (withMessages && (value instanceof Error || name === "Error"))) return true;
   if (Object.keys(value).length > 0 || /^(Number|Boolean|String)$/.test(name)) return false;
   // An instance without fields can only show private ones through the members of its class.
   const prototype: object = Object.getPrototypeOf(value) ?? value;
