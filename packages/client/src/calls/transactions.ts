@@ -4,7 +4,7 @@ import { resolveTransactionTimeout } from "../coordinators/transaction-checks.ts
 import type { TransactionCoordinators } from "../coordinators/transaction-coordinators.ts";
 import type { ClientCore } from "../core/client-core.ts";
 import { forCallerOf } from "../errors/caller-errors.ts";
-import { loaded } from "../kit/loaded.ts";
+import { codeMissing, loaded } from "../kit/loaded.ts";
 import type { Transaction, TransactionOptions } from "../transactions/transaction.ts";
 
 export function newTransaction(core: ClientCore, options: TransactionOptions | undefined): Promise<Transaction> {
@@ -31,7 +31,8 @@ async function request(core: ClientCore, timeoutMs: number): Promise<Coordinated
 
 /** Loads the code for transactions on demand, because few pages have them. */
 async function openCoordinators(core: ClientCore): Promise<TransactionCoordinators> {
-  const code = await loaded(core.runtime, import("../coordinators/transaction-coordinators.ts"));
+  const loading = loaded(core.runtime, import("../coordinators/transaction-coordinators.ts"));
+  const code = await loading.catch((error: unknown) => Promise.reject(codeMissing(error)));
   if (core.coordinators?.areLeft !== false) core.coordinators = new code.TransactionCoordinators(core.context);
   return core.coordinators;
 }

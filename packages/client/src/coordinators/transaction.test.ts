@@ -306,3 +306,14 @@ describe("the end of a transaction", () => {
     expect([error?.serverError === undefined, transaction.state]).toEqual([state === "ABORTED", state]);
   });
 });
+
+it("rejects with advice while a page cannot load the code of transactions, and works afterwards", async () => {
+  const f = await startFixture();
+  coordinateTransactions(f.broker);
+  const { load } = f.runtime;
+  f.runtime.load = () => Promise.reject(new Error("offline"));
+  await expect(f.client.newTransaction()).rejects.toThrow(/^Unsupported: offline; .* reload the page/);
+  f.runtime.load = load;
+  const [one, two] = await Promise.all([f.client.newTransaction(), f.client.newTransaction()]);
+  expect([one.state, two.state]).toEqual(["OPEN", "OPEN"]);
+});

@@ -6,7 +6,7 @@ export function loaded<T>(runtime: Pick<ClientRuntime, "load">, loading: Promise
   return runtime.load?.(loading) ?? loading;
 }
 
-/** Returns the error of a stream whose page cannot download a part of the client. */
+/** Returns the error of a page that cannot download a part of the client. */
 export function codeMissing(cause: unknown): PulsarError {
   return new PulsarError("Unsupported", `${reasonOf(cause)}; if a deployment has removed the file, reload the page`, {
     cause,
