@@ -161,3 +161,15 @@ it("acknowledges a call that outlives a takeover, so that its drain is complete"
   const closed = s.consumer.close({ drain: true });
   expect([await s.finish(0), await closed]).toEqual([["a1 a2 a3", "b1 b2", 0], { drained: true }]);
 });
+
+it.each([
+  ["before the message has come again", true, false],
+  ["after the message has come again", false, true],
+])("a drain %s says whether an unload has left a finished call unacknowledged", async (_, isPaused, drained) => {
+  await using s = await start("run", { type: "Key_Shared" });
+  if (isPaused) s.consumer.pause({ handlers: false });
+  await s.t.admin.topics.unload("jobs");
+  await s.finish(0);
+  const [result] = await Promise.all([s.consumer.close({ drain: true }), s.t.time.advance(1000)]);
+  expect([result, (await s.finish(0))[2]]).toEqual([{ drained }, drained ? 0 : 1]);
+});

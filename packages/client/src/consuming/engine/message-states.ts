@@ -202,6 +202,7 @@ export class MessageStates implements MessageSink {
   drain(finishesBatches: boolean): void {
     const loans = this.#loans;
     loans.queue.isDraining = true;
+    if (this.#oldCalls.isWaiting) void this.partition.acks.drop();
     const all = loans.table.all();
     this.failures.retry(all.filter((loan) => this.failures.isExhausted(loan)));
     const isStarted = (message: ReceivedMessage): boolean => finishesBatches && isOfStartedBatch(message);
@@ -413,7 +414,7 @@ export class MessageStates implements MessageSink {
     const running = target instanceof ReceivedMessage ? undefined : loans.table.get(target);
     const delivery = running?.isInProgress ? running.place : target;
     if (!(delivery instanceof ReceivedMessage)) return undefined;
-    const verdict = this.#oldCalls.verdictOn(delivery);
+    const verdict = this.#oldCalls.onAcknowledged(delivery);
     if (verdict === undefined) return undefined;
     if (verdict === "waits") {
       // The history acknowledges the next delivery of the message without a call.

@@ -1,4 +1,5 @@
-import { comparePlaces, entryKey } from "../partition/entries/places.ts";
+import type { ChunkPlace } from "../../messages/message-id.ts";
+import { compareEntries, comparePlaces, entryKey } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import { laneKeyOf } from "../subscription/letters/returned-letter.ts";
 import type { Loans } from "./loans.ts";
@@ -27,16 +28,23 @@ export class OldCalls {
   readonly #undecided = new Map<string, ReceivedMessage[]>();
   /** The messages whose keys have started again at an earlier one. */
   readonly #rewound = new WeakSet<ReceivedMessage>();
-
   /** The entries whose acknowledgements were unsent, and the keys that other messages have started again since. */
   #unsent: { readonly entries: Set<string>; readonly keys: Set<string | undefined>; deliveries: number } | undefined;
+  /** The last entry whose acknowledgement waits, until the broker has delivered that far again. */
+  #lastWaiting: ChunkPlace | undefined;
 
   constructor(loans: Loans) {
     this.#loans = loans;
   }
 
+  /** Whether the broker lacks the acknowledgement of a finished call, so that the next consumer would repeat it. */
+  get isWaiting(): boolean {
+    return this.#lastWaiting !== undefined;
+  }
+
   /** Called when another consumer has become the active one. That is no rewind, which would end the attachment. */
   onInactive(): void {
+    this.#lastWaiting = undefined;
     if (this.#loans.partition.acks.dropAfterLoss(true)) this.#dropAll();
   }
 
@@ -53,6 +61,7 @@ export class OldCalls {
     }
     if (unsent.length > 0) {
       this.#unsent = { entries: new Set(unsent.map(entryKey)), keys: new Set(), deliveries: 0 };
+      for (const entry of unsent) this.#onWaiting(entry);
       acks.dropAfterLoss(false);
     }
     for (const { attempt, place } of table.all()) {
@@ -68,10 +77,12 @@ export class OldCalls {
   onMoved(): void {
     for (const messages of this.#undecided.values()) this.#onRewound(messages);
     this.#undecided.clear();
-    this.#unsent = undefined;
+    this.#unsent = this.#lastWaiting = undefined;
   }
 
   onDelivered(messages: readonly ReceivedMessage[]): void {
+    if (this.#lastWaiting && compareEntries(messages[0] as ReceivedMessage, this.#lastWaiting) >= 0)
+      this.#lastWaiting = undefined;
     if (this.#undecided.size === 0 && this.#unsent === undefined) return;
     for (const message of messages) {
       if (this.#isFinished(message)) {
@@ -85,11 +96,18 @@ export class OldCalls {
     }
   }
 
-  /** Returns what happens to the acknowledgement of a delivery. `undefined` means that it is sent. */
-  verdictOn(delivery: ReceivedMessage): "dropped" | "waits" | undefined {
+  /** Decides what happens to the acknowledgement of a delivery. `undefined` means that it is sent. */
+  onAcknowledged(delivery: ReceivedMessage): "dropped" | "waits" | undefined {
     if (delivery.generation >= this.#loans.lentFrom) return undefined;
     if (delivery.generation < this.#acknowledgesFrom || this.#rewound.has(delivery)) return "dropped";
-    return this.#undecided.get(laneKeyOf(delivery) as string)?.includes(delivery) === true ? "waits" : undefined;
+    if (this.#undecided.get(laneKeyOf(delivery) as string)?.includes(delivery) !== true) return undefined;
+    this.#onWaiting(delivery);
+    return "waits";
+  }
+
+  #onWaiting({ ledgerId, entryId }: ChunkPlace): void {
+    const entry = { ledgerId, entryId };
+    if (compareEntries(entry, this.#lastWaiting ?? entry) >= 0) this.#lastWaiting = entry;
   }
 
   /** Returns whether a delivery only lacks its unsent acknowledgement, and follows no other message of its key. */
