@@ -115,3 +115,22 @@ describe("the application's own transaction", () => {
     expect((await s.consumer.receive()).text()).toBe("1");
   });
 });
+
+it("a message that keeps having conflicts after an unload still becomes a dead letter", async () => {
+  const options = { negativeAckRedeliveryDelayMs: 100, deadLetterPolicy: { maxRedeliverCount: 1 } };
+  await using s = await start({ type: "Key_Shared", ...options });
+  await s.client.send("jobs", "poison", { key: "k" });
+  const unloaded = deferred();
+  void s.consumer.run(async (message) => {
+    if (message.text() !== "poison") return;
+    await unloaded.promise;
+    await using one = await s.client.newTransaction({ timeoutMs: 5000 });
+    await using two = await s.client.newTransaction({ timeoutMs: 5000 });
+    for (const transaction of [one, two]) await s.consumer.acknowledge(message, { transaction });
+  });
+  await s.t.time.advance(2000);
+  await s.t.admin.topics.unload("jobs");
+  unloaded.resolve();
+  await s.t.time.advance(60_000);
+  expect((await s.t.messages("jobs-s-DLQ")).map((letter) => letter.text())).toEqual(["poison"]);
+});

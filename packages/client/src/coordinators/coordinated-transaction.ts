@@ -119,6 +119,11 @@ export class CoordinatedTransaction implements Transaction {
     return this.#clock.monotonicMs() - this.#requestedMs >= this.#timeoutMs;
   }
 
+  /** Whether even a late coordinator has aborted it, because twice its timeout has passed. */
+  get hasLongExpired(): boolean {
+    return this.#clock.monotonicMs() - this.#requestedMs >= 2 * this.#timeoutMs;
+  }
+
   /** Returns whether the cluster's answers have used half a time limit. */
   hasWaitedHalfOf(limitMs: number = this.#timeoutMs): boolean {
     return this.#waitedMs + this.#waitingMs >= limitMs / 2;

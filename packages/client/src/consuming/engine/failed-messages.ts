@@ -55,7 +55,10 @@ export class FailedMessages {
   postpone(loan: Loan, requeues: boolean, { isUndecided }: Outage): void {
     const loans = this.#loans;
     const { message, stage, processor } = loan;
-    loan.detail = { isFinal: false, isOutage: true, isUndecided, reason: undefined };
+    const earlier = loan.failure?.detail?.holder;
+    const own = loan.managed ?? loan.pending?.transaction;
+    const holder = earlier?.hasLongExpired === false && own?.isInOutage !== true ? earlier : own;
+    loan.detail = { isFinal: false, isOutage: true, isUndecided, reason: undefined, holder };
     // The end of its transaction decides where the message goes, in `fail`.
     if (stage !== "application") return;
     if (isUndecided) return void this.retry(this.fail(loan, "negative"));

@@ -72,6 +72,8 @@ export interface FailureDetail {
   isFinal: boolean;
   /** Set if the attempt does not count. */
   readonly isOutage?: true;
+  /** The transaction of an attempt that has met an outage. It can hold the message until its timeout. */
+  readonly holder?: CoordinatedTransaction | undefined;
   /** Set if it still has its delay. */
   readonly isUndecided?: boolean | undefined;
   /** Set if dead letters say why they have failed. */

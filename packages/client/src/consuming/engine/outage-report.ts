@@ -27,6 +27,7 @@ export function reportedOutage(call: GatedCall, error?: unknown, withSends = fal
   // A transaction that could not be ended keeps the message until its timeout.
   const isOwnConflict =
     failure?.detail?.isOutage &&
+    failure.detail.holder?.hasLongExpired !== true &&
     findInCauses(error, (cause) => (cause as PulsarError).code === "TransactionConflict" || undefined);
   const transaction = managed ?? pending?.transaction;
   // A slow cluster is the cause only if the time has run out.
