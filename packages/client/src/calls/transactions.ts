@@ -1,7 +1,6 @@
 import type { CoordinatedTransaction } from "../coordinators/coordinated-transaction.ts";
 import { OpenTransactions } from "../coordinators/open-transactions.ts";
 import { resolveTransactionTimeout } from "../coordinators/transaction-checks.ts";
-import type { TransactionCoordinators } from "../coordinators/transaction-coordinators.ts";
 import type { ClientCore } from "../core/client-core.ts";
 import { forCallerOf } from "../errors/caller-errors.ts";
 import { codeMissing, loaded } from "../kit/loaded.ts";
@@ -18,21 +17,15 @@ export function beginTransaction(
   isOfApplication = false,
 ): Promise<CoordinatedTransaction> {
   core.transactions ??= new OpenTransactions(core.context);
-  return core.transactions.begin(() => request(core, timeoutMs), isOfApplication);
-}
-
-async function request(core: ClientCore, timeoutMs: number): Promise<CoordinatedTransaction> {
-  const coordinators = core.coordinators?.areLeft === false ? core.coordinators : await openCoordinators(core);
-  const transaction = await coordinators.begin(timeoutMs).catch((error: unknown) => {
-    if (!coordinators.areLeft) throw error;
-  });
-  return transaction ?? request(core, timeoutMs);
+  const request = (): Promise<CoordinatedTransaction> =>
+    core.transactionStarter?.begin(timeoutMs) ?? loadAndBegin(core, timeoutMs);
+  return core.transactions.begin(request, isOfApplication);
 }
 
 /** Loads the code for transactions on demand, because few pages have them. */
-async function openCoordinators(core: ClientCore): Promise<TransactionCoordinators> {
-  const loading = loaded(core.runtime, import("../coordinators/transaction-coordinators.ts"));
-  const code = await loading.catch((error: unknown) => Promise.reject(codeMissing(error)));
-  if (core.coordinators?.areLeft !== false) core.coordinators = new code.TransactionCoordinators(core.context);
-  return core.coordinators;
+async function loadAndBegin(core: ClientCore, timeoutMs: number): Promise<CoordinatedTransaction> {
+  const loading = loaded(core.runtime, import("../coordinators/transaction-starter.ts"));
+  const { TransactionStarter } = await loading.catch((error: unknown) => Promise.reject(codeMissing(error)));
+  core.transactionStarter ??= new TransactionStarter(core.context);
+  return core.transactionStarter.begin(timeoutMs);
 }

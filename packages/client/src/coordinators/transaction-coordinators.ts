@@ -6,7 +6,6 @@ import { retrying } from "../context/retry.ts";
 import { PulsarError, switchedError, toPulsarError } from "../errors/errors.ts";
 import { asOutage } from "../errors/outage.ts";
 import { bits, TransactionId } from "../transactions/transaction-id.ts";
-import { CoordinatedTransaction } from "./coordinated-transaction.ts";
 
 /**
  * The topic that assigns transaction coordinators to brokers. Each partition belongs to one coordinator, which runs on
@@ -52,9 +51,7 @@ export class TransactionCoordinators {
   }
 
   /** Starts a transaction at the next coordinator in turn. Rejects with a `PulsarError`. */
-  async begin(timeoutMs: number): Promise<CoordinatedTransaction> {
-    const { clock } = this.#context.runtime;
-    const requestedMs = clock.monotonicMs();
+  async begin(timeoutMs: number): Promise<TransactionId> {
     const count = await this.#coordinators();
     const tcId = this.#next++ % count;
     const answer = await this.#request(tcId, "starting a transaction", (requestId) => ({
@@ -62,8 +59,7 @@ export class TransactionCoordinators {
       body: { requestId, txnTtlMillis: timeoutMs, tcId },
     }));
     if (answer.type !== CommandType.NEW_TXN_RESPONSE) throw unexpected(answer);
-    const id = new TransactionId(answer.body.txnidMostBits ?? 0, answer.body.txnidLeastBits ?? 0);
-    return new CoordinatedTransaction(this, clock, id, { timeoutMs, requestedMs });
+    return new TransactionId(answer.body.txnidMostBits ?? 0, answer.body.txnidLeastBits ?? 0);
   }
 
   /** Adds topics to a transaction. Must be called before the first message to these topics. */

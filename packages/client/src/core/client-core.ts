@@ -27,7 +27,7 @@ import { FailurePace } from "../context/failure-pace.ts";
 import { MemoryLimit } from "../context/memory-limit.ts";
 import { PendingSends } from "../context/pending-sends.ts";
 import type { OpenTransactions } from "../coordinators/open-transactions.ts";
-import type { TransactionCoordinators } from "../coordinators/transaction-coordinators.ts";
+import type { TransactionStarter } from "../coordinators/transaction-starter.ts";
 import { forCaller } from "../errors/caller-errors.ts";
 import { AlreadyClosedError, ConnectionError } from "../errors/errors.ts";
 import { ServiceSwitch } from "../failover/service-switch.ts";
@@ -72,7 +72,7 @@ export class ClientCore {
   /** Set by the first subscription. */
   subscriptions: SubscriptionQueue | undefined;
   /** Set by the first transaction. */
-  coordinators: TransactionCoordinators | undefined;
+  transactionStarter: TransactionStarter | undefined;
   transactions: OpenTransactions | undefined;
   /** Set by the first `send`. */
   sender: Sender | undefined;
