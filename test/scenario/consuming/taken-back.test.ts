@@ -120,17 +120,17 @@ it("a message that keeps having conflicts after an unload still becomes a dead l
   const options = { negativeAckRedeliveryDelayMs: 100, deadLetterPolicy: { maxRedeliverCount: 1 } };
   await using s = await start({ type: "Key_Shared", ...options });
   await s.client.send("jobs", "poison", { key: "k" });
-  const unloaded = deferred();
+  const held = s.t.cluster.faults.commands.hold("ADD_SUBSCRIPTION_TO_TXN");
   void s.consumer.run(async (message) => {
     if (message.text() !== "poison") return;
-    await unloaded.promise;
     await using one = await s.client.newTransaction({ timeoutMs: 5000 });
     await using two = await s.client.newTransaction({ timeoutMs: 5000 });
     for (const transaction of [one, two]) await s.consumer.acknowledge(message, { transaction });
   });
-  await s.t.time.advance(2000);
+  await s.t.time.advance(100);
   await s.t.admin.topics.unload("jobs");
-  unloaded.resolve();
+  await s.t.time.advance(1000);
+  held[Symbol.dispose]();
   await s.t.time.advance(60_000);
   expect((await s.t.messages("jobs-s-DLQ")).map((letter) => letter.text())).toEqual(["poison"]);
 });
