@@ -126,8 +126,6 @@ export class DefaultBatches implements BatchContainer {
 
 interface Collected {
   readonly send: PendingSend;
-  /** Its place among the collected batches. */
-  readonly index: number;
   readonly messages: { message: ProducerMessage; payload: Uint8Array }[];
 }
 
@@ -140,7 +138,6 @@ export type GroupOf = (message: ProducerMessage) => string;
  * completed. Each batch has its own range, and the ranges rise in the order of sending.
  *
  * While `keepsOrder` returns true, a message only joins the latest batch, so that it overtakes no message of another key.
- * Otherwise, it still overtakes no message with its `key` and another `orderingKey`, unless `keepsOrder` is missing.
  *
  * Messages with their own sequence ids are only batched while the key stays the same. Batches of several keys would
  * have overlapping ranges, and a broker that deduplicates drops a batch that starts below the end of an earlier one.
@@ -149,19 +146,23 @@ export class KeyedBatches implements BatchContainer {
   readonly #newSend: NewSend;
   readonly #assign: AssignSequenceId;
   readonly #groupOf: GroupOf;
-  readonly #keepsOrder: (() => boolean) | undefined;
+  readonly #keepsOrder: ((hasOrderingKeys: boolean) => boolean) | undefined;
   #all: Collected[] = [];
   /** The latest batch of each key. */
   #byKey = new Map<string, Collected>();
-  /** The index of the latest batch with each `key`, since the first message that an `orderingKey` has put elsewhere. */
-  #latestOfKey: Map<string, number> | undefined;
   /** Whether the collected messages have their own sequence ids. */
   #ownIds = false;
+  #hasOrderingKeys = false;
   readonly copiesNext = false;
   count = 0;
   sizeBytes = 0;
 
-  constructor(newSend: NewSend, assign: AssignSequenceId, keepsOrder?: () => boolean, groupOf: GroupOf = batchKey) {
+  constructor(
+    newSend: NewSend,
+    assign: AssignSequenceId,
+    keepsOrder?: (hasOrderingKeys: boolean) => boolean,
+    groupOf: GroupOf = batchKey,
+  ) {
     this.#newSend = newSend;
     this.#assign = assign;
     this.#keepsOrder = keepsOrder;
@@ -178,21 +179,14 @@ export class KeyedBatches implements BatchContainer {
     this.#ownIds = message.sequenceId !== undefined;
     // Assign the id now, so that the next message's id can be compared with it. `take` assigns the same id again.
     if (this.#ownIds) this.#assign(message);
+    this.#hasOrderingKeys ||= message.orderingKey !== undefined;
     let collected = this.#byKey.get(key);
-    if (message.orderingKey !== undefined && this.#keepsOrder !== undefined) this.#latestOfKey ??= new Map();
-    const ownKey = this.#latestOfKey && message.key !== undefined ? textOf(message.key) : undefined;
-    const indexMin = ownKey === undefined ? 0 : (this.#latestOfKey?.get(ownKey) ?? 0);
-    if (
-      collected === undefined ||
-      collected.index < indexMin ||
-      (collected !== this.#all.at(-1) && this.#keepsOrder?.())
-    ) {
+    if (collected === undefined || (collected !== this.#all.at(-1) && this.#keepsOrder?.(this.#hasOrderingKeys))) {
       // Most keys get one message, and `push` would reserve room for many in an empty array.
-      collected = { send: this.#newSend(), index: this.#all.length, messages: [{ message, payload }] };
+      collected = { send: this.#newSend(), messages: [{ message, payload }] };
       this.#all.push(collected);
       this.#byKey.set(key, collected);
     } else collected.messages.push({ message, payload });
-    if (ownKey !== undefined) this.#latestOfKey?.set(ownKey, collected.index);
     this.count++;
     this.sizeBytes += payload.length + sizeBound(message);
     return collected.send.next();
@@ -208,19 +202,16 @@ export class KeyedBatches implements BatchContainer {
     this.#all = [];
     // The discarded table of a cleared map would keep its messages alive until the next full garbage collection.
     this.#byKey = new Map();
-    this.#latestOfKey = undefined;
+    this.#hasOrderingKeys = false;
     this.count = 0;
     this.sizeBytes = 0;
     return sends;
   }
 }
 
+/** Returns most text keys unchanged, because a new string would have to be hashed. All other groups start with NUL. */
 function batchKey(message: ProducerMessage): string {
-  return textOf(message.orderingKey ?? message.key);
-}
-
-/** Returns most text keys unchanged, because a new string would have to be hashed. All other results start with NUL. */
-function textOf(key: ProducerMessage["key"]): string {
+  const key = message.orderingKey ?? message.key;
   if (key === undefined) return "\0";
   if (typeof key !== "string") return `\0b${toBase64(key)}`;
   return key.startsWith("\0") ? `\0t${key}` : key;

@@ -69,9 +69,10 @@ describe("batching", () => {
   });
 
   it.each([
-    ["ao bo ax bo ao", "ao bo bo|ax|ao"],
+    ["ao bo ax bo ao", "ao bo|ax|bo ao"],
     ["a- ax a- b- b-", "a-|ax|a-|b- b-"],
     ["bx a- ax bx", "bx|a-|ax bx"],
+    ["a- b- a-", "a- a-|b-"],
   ])("by default keeps the order of a key across ordering keys: %s", async (texts, batches) => {
     const { broker, client } = await startFixture();
     const topic = defineTopic("t", { schema: stringSchema(), key: (text) => text[0] });
