@@ -1,3 +1,4 @@
+import { MessageId } from "@pulsewire/client";
 import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
@@ -76,6 +77,7 @@ describe("the application's own transaction", () => {
     ["Exclusive", "an unload", "acknowledge", (message) => message],
     ["Failover", "a takeover", "acknowledge", (message) => message.messageId],
     ["Failover", "a takeover", "acknowledgeCumulative", (message) => message],
+    ["Failover", "a takeover", "acknowledge", (message) => MessageId.fromBytes(message.messageId.toBytes())],
     ["Shared", "an unload", "acknowledge", (message) => message.messageId],
     ["Shared", "a request for all messages", "acknowledge", (message) => message],
   ])("on %s has a conflict after %s with %s, and the message comes at once", async (type, loss, call, targetOf) => {
@@ -94,6 +96,17 @@ describe("the application's own transaction", () => {
     await next[call](targetOf(again), { transaction });
     await transaction.commit();
     expect([again.text(), await s.consumer.close({ drain: true })]).toEqual(["1", { drained: true }]);
+  });
+
+  it("commits a stored id once its message has come again", async () => {
+    await using s = await start({});
+    const id = MessageId.fromBytes((await s.consumer.receive()).messageId.toBytes());
+    await s.t.admin.topics.unload("jobs");
+    await s.t.time.advance(2000);
+    const transaction = await s.client.newTransaction();
+    await s.consumer.acknowledge(id, { transaction });
+    await transaction.commit();
+    expect((await s.consumer.receive()).text()).toBe("2");
   });
 
   it("has a conflict if the takeover comes before the broker's answer", async () => {

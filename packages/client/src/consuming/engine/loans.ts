@@ -66,6 +66,8 @@ export class Loans {
   heldBytes = 0;
   /** The first generation since the broker has last taken all messages back, so that another consumer could get them. */
   lentFrom = 0;
+  /** The messages that the application had at that time, and that have not come again. A stored id has no generation. */
+  readonly takenBack: Set<string> = new Set();
   readonly #firstLife: number;
 
   /** `onDue` is called with the messages whose timers have expired. */
@@ -175,10 +177,18 @@ export class Loans {
     return generation === undefined || (this.comesAgain && generation !== this.partition.generation);
   }
 
+  /** Records that the broker has taken all messages back. */
+  onTakenBack(): void {
+    this.lentFrom = this.partition.generation;
+    this.takenBack.clear();
+    for (const place of this.table.unsettledPlaces()) this.takenBack.add(placeKey(place));
+  }
+
   /** Returns whether the broker has taken a delivery back, so that another consumer can have its message. */
   mayHaveMoved(target: AckPlace): boolean {
     if (!this.comesAgain) return false;
-    if ((target.generation ?? this.lentFrom) < this.lentFrom) return true;
+    const { generation } = target;
+    if (generation === undefined ? this.takenBack.has(placeKey(target)) : generation < this.lentFrom) return true;
     // A Shared or Key_Shared broker also takes single entries back, until it delivers them to this consumer again.
     const loan = this.isShared ? (this.find(target) ?? (target as Partial<ReceivedMessage>).note) : undefined;
     return loan instanceof Loan && loan.generation === undefined;

@@ -3,7 +3,7 @@ import type { CoordinatedTransaction } from "../../coordinators/coordinated-tran
 import { migratedError, takenBackError } from "../../coordinators/transaction-checks.ts";
 import { switchedError } from "../../errors/errors.ts";
 import type { ReconsumeOptions } from "../options/reconsume-options.ts";
-import { type AckPlace, compareEntries, comparePlaces, placeOf } from "../partition/entries/places.ts";
+import { type AckPlace, compareEntries, comparePlaces, placeKey, placeOf } from "../partition/entries/places.ts";
 import { type MessageOwner, type MessageSink, ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../partition/partition-consumer.ts";
 import type { ConsumerHooks } from "../subscription/consumer-hooks.ts";
@@ -141,7 +141,7 @@ export class MessageStates implements MessageSink {
 
   onRedelivering(): void {
     const loans = this.#loans;
-    if (loans.isShared) loans.lentFrom = this.partition.generation;
+    if (loans.isShared) loans.onTakenBack();
     this.watch.reset();
     loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
     for (const loan of loans.table.all()) {
@@ -157,7 +157,7 @@ export class MessageStates implements MessageSink {
     history.forgetAcknowledged();
     if (!comesAgain) return;
     partition.skipped(partition.dropReceived());
-    this.#loans.lentFrom = partition.generation;
+    this.#loans.onTakenBack();
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
     const isOrdered = this.#holdsBack && this.#processor?.orderedByKey === true;
     if (!isWorking || !isOrdered) return;
@@ -569,6 +569,7 @@ export class MessageStates implements MessageSink {
   /** Returns whether a delivery goes to the receiver queue. Rejects duplicates, and holds a retry that is not due. */
   #admits(message: ReceivedMessage, delayMs: number): boolean {
     const loans = this.#loans;
+    if (loans.takenBack.size > 0) loans.takenBack.delete(placeKey(message));
     if (loans.history.isAcknowledged(message)) {
       this.partition.acknowledger.repeat(message);
       return false;
