@@ -98,11 +98,15 @@ describe("the application's own transaction", () => {
     expect([again.text(), await s.consumer.close({ drain: true })]).toEqual(["1", { drained: true }]);
   });
 
-  it("commits a stored id once its message has come again", async () => {
+  it.each([
+    ["an unload", LOSSES["an unload"]],
+    ["a seek", (s) => Promise.all([s.consumer.seek(MessageId.earliest), s.t.time.advance(1000)])],
+  ])("commits a stored id once its message has come again after %s", async (_, lose) => {
     await using s = await start({});
     const id = MessageId.fromBytes((await s.consumer.receive()).messageId.toBytes());
-    await s.t.admin.topics.unload("jobs");
+    await lose(s);
     await s.t.time.advance(2000);
+    expect((await s.consumer.receive()).text()).toBe("1");
     const transaction = await s.client.newTransaction();
     await s.consumer.acknowledge(id, { transaction });
     await transaction.commit();

@@ -172,6 +172,7 @@ export class MessageStates implements MessageSink {
     for (const loan of loans.table.all()) if (!loan.isOver) loans.enter(loan, "released");
     this.#passedUpTo = undefined;
     this.#oldCalls.onMoved();
+    loans.takenBack.clear();
     loans.history = new DeliveryHistory();
     this.failures.overdue.clear();
     this.#parts.onSettled();
