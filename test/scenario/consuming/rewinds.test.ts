@@ -91,6 +91,12 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
   });
 });
 
+it.each([0, 2000])("repeats no batch with two messages of a key that ends %i ms after an unload", async (afterMs) => {
+  await using s = await start("runBatches", { type: "Key_Shared" }, "a3 b3 a4");
+  await s.t.admin.topics.unload("jobs");
+  expect(await s.finish(afterMs)).toEqual(["a1 a2 a3 a4", "b1 b2 b3", 0]);
+});
+
 describe("a call that outlives a rewind", () => {
   it.each([0, 2000])("is repeated with all messages of its batch, %i ms later", async (afterMs) => {
     await using s = await start("runBatches", { type: "Key_Shared" }, "a3 b3 a4");

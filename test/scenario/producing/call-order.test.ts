@@ -81,6 +81,8 @@ describe("a definition with a key, on a topic without partitions,", () => {
     const { client, done, publishers } = await start();
     const keyless = defineTopic("orders", { schema });
     await done(client.send(keyed, "0"));
+    await done(client.send(keyless, "0"));
+    await done(client.send(defineTopic("orders", { schema, key: (text) => text }), "0"));
     const ids = await done(Promise.all(ROWS.map(({ data, key }) => client.send(keyless, data, { key }))));
     expect([followCalls(ids), await publishers("orders")]).toEqual([true, 1]);
   });

@@ -96,6 +96,7 @@ it("gives a key function the content of an envelope", () => {
   const inner = jsonSchema(z.object({ version: z.number(), data: Payment }));
   const schema = { encode: (data) => inner.encode({ version: 1, data }), decode: (data) => inner.decode(data).data };
   expect(keyOf(schema, ({ card }) => card, PAYMENT)).toBe("****1234");
+  expect(keyOf(schema, ({ card }) => card, { ...PAYMENT, version: 7 })).toBe("****1234");
 });
 
 it.each([

@@ -54,3 +54,23 @@ it("holds each message of a batch for one transaction, until that transaction en
   });
   fc.assert(property, { seed: 1, numRuns: 40 });
 });
+
+it.each([31, 32, 64, 100, 130, 199])(
+  "still holds message %i of a large batch when another transaction ends",
+  (index) => {
+    const held = new HeldAcks("t", CURSOR, { combinesParts: true });
+    const position = { ledgerId: 1, entryId: 0 };
+    const indexes = [...Array(200).keys()];
+    const ack = (own) => ({ position, batchSize: 200, ackSet: ackSetOf(indexes.filter((other) => !own(other))) });
+    held.hold(
+      "a",
+      ack((other) => other === index),
+    );
+    held.hold(
+      "b",
+      ack((other) => other % 3 === 0),
+    );
+    held.take("b");
+    expect(indexes.filter((other) => held.holds(position, other))).toEqual([index]);
+  },
+);
