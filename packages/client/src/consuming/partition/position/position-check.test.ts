@@ -132,6 +132,16 @@ describe("the position after the entry 3:1", () => {
     expect(await check(content, { start: after("3:1"), witness: read("3:1"), ...question }, options)).toEqual([answer, looks]);
   });
 
+  it("is replaced if another topic reaches its id during the check", async () => {
+    let looks = 0;
+    const content = { ledgers: { 3: 1 } };
+    content.refuses = () => {
+      if (++looks === 2) content.ledgers[3] = 3;
+      return false;
+    };
+    expect(await check(content, { start: after("3:1"), ...lastAt(4) })).toEqual(["replaced since 4", 4]);
+  });
+
   const QUESTION = { start: after("3:1"), witness: read("3:1") };
 
   it.each([

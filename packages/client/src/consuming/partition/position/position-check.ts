@@ -238,6 +238,11 @@ class Check {
     if (compareEntries(end, witness) < 0) return REPLACED;
     // Brokers remove entries only from the head, so a topic with earlier entries must have the witness too.
     if (fingerprint === undefined) {
+      // Another topic can have reached the witness's id only after the first look.
+      const hasGrown = there.first === undefined && compareEntries(there.last, lastAtEnd) < 0;
+      const later = hasGrown ? await this.#look({ ledgerId, entryId }, { awaits: "last" }) : undefined;
+      const comparedLater = compareWith(witness, later?.first);
+      if (comparedLater !== undefined) return comparedLater;
       // An entry that the client has never read can be hidden, such as a marker.
       if ((there.first?.ledgerId ?? ledgerId) === ledgerId) return SAME;
       if (lastAtMs !== undefined) return { kind: "replaced", sinceMs: lastAtMs };
