@@ -59,6 +59,8 @@ export interface WorkerRecord {
   readonly probes: Probe[];
   /** The times at which `run` rejected at its start, and was called again. */
   readonly restartsMs: number[];
+  /** When `subscribe` has rejected. */
+  readonly failedJoinsMs: number[];
   /** The times at which it called `seek`, which makes it forget its failures. */
   readonly seeksMs: number[];
   /** Only if the plan has a trouble. */

@@ -38,6 +38,7 @@ export abstract class Worker {
       hasProbe: world.plan.probe !== undefined && takesBreaker(way),
       probes: [],
       restartsMs: [],
+      failedJoinsMs: [],
       seeksMs: [],
       samples: [],
     };
@@ -76,6 +77,7 @@ export abstract class Worker {
           return await subscribe();
         } catch (error) {
           if (this.state !== "open") throw error;
+          this.record.failedJoinsMs.push(this.world.nowMs);
           this.log(`cannot subscribe: ${String(error)}`);
           await sleep(this.runtime.clock, SUBSCRIBE_AGAIN_MS);
         }
