@@ -132,6 +132,10 @@ export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Ite
     const busyMs = attempts
       .filter(({ worker, startMs, endMs }) => worker === next.worker && endMs > sinceMs && startMs < next.startMs)
       .reduce((sum, { startMs, endMs }) => sum + endMs - startMs + 2 * plan.networkDelayMsMax, 0);
+    // A failed call keeps its slot until the probe has answered.
+    const probingMs = next.worker.probes
+      .filter(({ endMs }) => endMs > sinceMs && endMs <= next.startMs)
+      .reduce((sum, { startMs, endMs }) => sum + endMs - startMs, 0);
     // A call that meets an outage also shows that the key is free. It can start before its producer has the receipt.
     const isLater = ({ key, id }: Job): boolean => key === failed.job.key && id > failed.job.id;
     const calledMs =
@@ -142,7 +146,7 @@ export function* removedFreesItsKey(history: WorkerHistory, allows: Allows): Ite
     const outage = plan.trouble === "coordinator" ? history.trouble : undefined;
     const coordinatedMs = outage !== undefined && outage.fromMs <= calledMs ? outage.untilMs + RESUME_MS : 0;
     const freeMs = Math.max(sinceMs, resumedMs(next.worker, calledMs), coordinatedMs);
-    if (calledMs <= freeMs + delayMsMax(plan) + NOTICE_MS + busyMs) continue;
+    if (calledMs <= freeMs + delayMsMax(plan) + NOTICE_MS + busyMs + probingMs) continue;
     if (waitsForJoiner(history, next.job, sinceMs + NOTICE_MS) && allows("classicJoinerWaits")) continue;
     const text = `although the removed job ${failed.job.id} has not held its key since ${sinceMs.toFixed(0)} ms`;
     yield { ...violationBy(next, text), jobs: [failed.job, next.job] };
