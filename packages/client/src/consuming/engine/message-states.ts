@@ -143,6 +143,7 @@ export class MessageStates implements MessageSink {
     const loans = this.#loans;
     if (loans.isShared) loans.onTakenBack();
     this.watch.reset();
+    this.#oldCalls.onRedelivering();
     loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
     for (const loan of loans.table.all()) {
       // After a reconnection, only its ack timeout can bring the message of a non-durable subscription back.

@@ -3,12 +3,14 @@ import { expect, it } from "vitest";
 import { acks, start } from "../../testing/consumer-fixture.ts";
 
 it.each([
-  [[0], false],
-  [[0, 1], false],
-  [[0, 1, 2], true],
+  [[0], 0, false],
+  [[0, 1], 0, false],
+  [[0, 1, 2], 0, true],
+  // The other keys have moved to another consumer.
+  [[0], 2000, true],
 ])(
-  "after an unload with three unsent acknowledgements and the deliveries %j, drained is %s",
-  async (again, drained) => {
+  "after an unload with three unsent acknowledgements and the deliveries %j, a drain %i ms later says %s",
+  async (again, laterMs, drained) => {
     const f = await start({ type: "Key_Shared" });
     let calls = 0;
     void f.consumer.run(() => void calls++);
@@ -20,7 +22,7 @@ it.each([
     f.broker.connection.send({ type: CommandType.CLOSE_CONSUMER, body: { consumerId, requestId: 0 } });
     await f.clock.advance(1000);
     for (const entryId of again) deliver(entryId);
-    await f.settle();
+    await f.clock.advance(laterMs);
     const [result] = await Promise.all([f.consumer.close({ drain: true }), f.clock.advance(1000)]);
     expect([calls, acks(f), result]).toEqual([3, [["individual", ...again.map(String)]], { drained }]);
   },

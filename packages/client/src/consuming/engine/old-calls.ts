@@ -6,6 +6,8 @@ import type { Loans } from "./loans.ts";
 
 /** Maximum number of deliveries to look through for the entries of unsent acknowledgements. Later ones are repeated. */
 const DELIVERIES_MAX = 10_000;
+/** Time in ms after subscribing within which a broker repeats a message, unless it gives that to another consumer. */
+const REPEATS_MS = 2000;
 
 /**
  * Decides about the acknowledgements of calls that have outlived their attachment, for a consumer that keeps the order of keys.
@@ -32,6 +34,8 @@ export class OldCalls {
   #unsent: { readonly entries: Set<string>; readonly keys: Set<string | undefined>; deliveries: number } | undefined;
   /** The last entry whose acknowledgement waits, until the broker has delivered that far again. */
   #lastWaiting: ChunkPlace | undefined;
+  /** The monotonic time at which the broker last started again. */
+  #startedMs = 0;
 
   constructor(loans: Loans) {
     this.#loans = loans;
@@ -39,7 +43,13 @@ export class OldCalls {
 
   /** Whether the broker lacks the acknowledgement of a finished call, so that the next consumer would repeat it. */
   get isWaiting(): boolean {
-    return this.#lastWaiting !== undefined;
+    const { connected, exhausted } = this.#loans.partition;
+    const hadChance = connected && !exhausted && this.#nowMs() - this.#startedMs >= REPEATS_MS;
+    return this.#lastWaiting !== undefined && !hadChance;
+  }
+
+  onRedelivering(): void {
+    this.#startedMs = this.#nowMs();
   }
 
   /** Called when another consumer has become the active one. That is no rewind, which would end the attachment. */
@@ -119,6 +129,10 @@ export class OldCalls {
     if (entries.has(entryKey(message)) && !keys.has(key)) return true;
     if (key !== undefined) keys.add(key);
     return false;
+  }
+
+  #nowMs(): number {
+    return this.#loans.parts.context.runtime.clock.monotonicMs();
   }
 
   #dropAll(): void {
