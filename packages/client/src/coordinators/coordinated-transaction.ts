@@ -119,9 +119,13 @@ export class CoordinatedTransaction implements Transaction {
     return this.#clock.monotonicMs() - this.#requestedMs >= this.#timeoutMs;
   }
 
-  /** Whether even a late coordinator has aborted it, because twice its timeout has passed. */
+  /** Whether even a late coordinator has aborted it, and each transaction of the client whose end has failed. */
   get hasLongExpired(): boolean {
-    return this.#clock.monotonicMs() - this.#requestedMs >= 2 * this.#timeoutMs;
+    return this.#clock.monotonicMs() >= this.#heldUntilMs;
+  }
+
+  get #heldUntilMs(): number {
+    return Math.max(this.#requestedMs + 2 * this.#timeoutMs, this.#coordinators.heldUntilMs);
   }
 
   /** Returns whether the cluster's answers have used half a time limit. */
@@ -346,6 +350,7 @@ export class CoordinatedTransaction implements Transaction {
       this.#notify(action === "COMMIT" ? "committed" : "aborted");
     } catch (error) {
       this.#state = "ERROR";
+      this.#coordinators.heldUntilMs = this.#heldUntilMs;
       this.#notify("unknown");
       throw error;
     }

@@ -26,6 +26,8 @@ interface Link {
  * ended.
  */
 export class TransactionCoordinators {
+  /** The monotonic time until which a transaction whose end has failed can hold its messages. */
+  heldUntilMs = 0;
   readonly #context: ClientContext;
   readonly #slot: number;
   readonly #links = new Map<number, Link>();

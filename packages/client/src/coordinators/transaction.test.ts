@@ -317,3 +317,18 @@ it("rejects with advice while a page cannot load the code of transactions, and w
   const [one, two] = await Promise.all([f.client.newTransaction(), f.client.newTransaction()]);
   expect([one.state, two.state]).toEqual(["OPEN", "OPEN"]);
 });
+
+it("has not long expired while a later transaction whose end has failed can hold messages", async () => {
+  const f = await start();
+  const first = await f.begin(1000);
+  const later = await f.begin(5000);
+  f.broker.on(CommandType.END_TXN, ({ requestId }, connection) => {
+    connection.send({ type: CommandType.END_TXN_RESPONSE, body: { requestId, error: ServerError.NotAllowedError } });
+    return true;
+  });
+  await outcome(later.abort());
+  await f.clock.advance(9999);
+  expect(first.hasLongExpired).toBe(false);
+  await f.clock.advance(1);
+  expect(first.hasLongExpired).toBe(true);
+});
