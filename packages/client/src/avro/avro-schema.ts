@@ -1,6 +1,6 @@
 import { avroDecoder, avroEncoder, namesOf, ProgramNotation, typesIn } from "@pulsewire/schemas";
-import { encoder } from "../kit/text-codec.ts";
 import { checkOptions, oneOf, trueOrFalse } from "../options/check-options.ts";
+import { encoder } from "../schema/codec-functions.ts";
 import { definedType, definitionText } from "../schema/definition.ts";
 import type { Schema, SchemaReader } from "../schema/schema.ts";
 import type { SchemaInfo } from "../schema/schema-info.ts";

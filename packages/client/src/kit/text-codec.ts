@@ -1,16 +1,7 @@
-const strictUtf8 = new TextDecoder("utf-8", { fatal: true });
-const textDecoders = new WeakSet<object>();
-
-/** Returns the `decode` of a schema that parses the payload as UTF-8. It throws for other bytes. */
-export function textDecoder<R>(parse: (text: string) => R): (data: Uint8Array) => R {
-  const decode = (data: Uint8Array): R => parse(strictUtf8.decode(data));
-  textDecoders.add(decode);
-  return decode;
-}
-
-/** Returns whether a `decode` neither keeps nor changes its bytes, so that it needs no copy of them. */
-export function isTextDecoder(decode: object): boolean {
-  return textDecoders.has(decode);
+/** The functions of a schema. */
+export interface Codec {
+  encode(value: never): Uint8Array | null;
+  decode(data: Uint8Array): unknown;
 }
 
 /** A value to encode. A writer replaces it with the value that the payload holds, with its masks and defaults. */
@@ -19,36 +10,56 @@ export interface Stored {
 }
 
 /** Does the work of an `encode` function, and can leave the payload as text. */
-type Writer<T> = (value: T, stored?: Stored) => string | Uint8Array;
+export type Writer<T> = (value: T, stored?: Stored) => string | Uint8Array;
 
-/** A call of an `encode` that `encoder` has made. */
+/** Returns the value that the payload of a wrapped `encode` holds. */
+type StoredValue = (schema: Codec, value: unknown, data: Uint8Array, calls: EncoderCall[]) => unknown;
+
+/** A call of an `encode` of this package. */
 export interface EncoderCall extends Stored {
   readonly given: unknown;
+  readonly storedValue: StoredValue;
   data?: Uint8Array;
 }
 
 /** Other copies of this package use the same keys. */
-const WRITER: unique symbol = Symbol.for("pulsewire.writer");
+export const WRITER: unique symbol = Symbol.for("pulsewire.writer");
 const CALLS: unique symbol = Symbol.for("pulsewire.encoderCalls");
-/** Has a list only during `recordingCalls`, which is synchronous. */
+/** Has a list only during `writeValue`, which is synchronous. */
 const shared = globalThis as { [CALLS]?: EncoderCall[] | undefined };
 const utf8 = new TextEncoder();
 
-/** Returns the `encode` of a schema, which writes text as UTF-8. */
-export function encoder<T>(write: Writer<T>): (value: T) => Uint8Array {
-  const encode = (value: T): Uint8Array => {
-    const calls = shared[CALLS];
-    if (calls === undefined) return bytesOf(write(value));
-    const call: EncoderCall = { given: value, value };
-    call.data = bytesOf(write(value, call));
-    calls.push(call);
-    return call.data;
-  };
-  return Object.defineProperty(encode, WRITER, { value: { encode, write } });
+/** The `decode` functions of this package that parse text. */
+export const textDecoders: WeakMap<object, StoredValue> = new WeakMap();
+
+/** Returns whether a `decode` neither keeps nor changes its bytes, so that it needs no copy of them. */
+export function isTextDecoder(decode: object): boolean {
+  return textDecoders.has(decode);
+}
+
+/** Returns the list to which an `encode` of this package adds its call, if any. */
+export function recordedCalls(): EncoderCall[] | undefined {
+  return shared[CALLS];
+}
+
+/**
+ * Encodes a value, and can leave the payload as text.
+ * @param stored Gets the value that the payload holds, also if the application has wrapped `encode`.
+ */
+export function writeValue(schema: Codec, value: unknown, stored?: Stored): string | Uint8Array | null {
+  // A spy can copy the property, but must still be called.
+  const known = (schema.encode as { [WRITER]?: { encode: object; write: Writer<never> } })[WRITER];
+  if (known?.encode === schema.encode) return known.write(value as never, stored);
+  if (stored === undefined) return schema.encode(value as never);
+  const calls: EncoderCall[] = [];
+  const data = recordingCalls(calls, () => schema.encode(value as never));
+  const storedValue = calls[0]?.storedValue ?? textDecoders.get(schema.decode);
+  if (data !== null && storedValue !== undefined) stored.value = storedValue(schema, value, data, calls);
+  return data;
 }
 
 /** Runs an application's `encode`, and adds its calls of this package's `encode` functions to a list. */
-export function recordingCalls<R>(calls: EncoderCall[], encode: () => R): R {
+function recordingCalls<R>(calls: EncoderCall[], encode: () => R): R {
   const outer = shared[CALLS];
   shared[CALLS] = calls;
   try {
@@ -56,12 +67,6 @@ export function recordingCalls<R>(calls: EncoderCall[], encode: () => R): R {
   } finally {
     shared[CALLS] = outer;
   }
-}
-
-/** Returns the writer of an `encode`, if it has one. A spy can copy the property, but must still be called. */
-export function writerOf(encode: object): Writer<never> | undefined {
-  const known = (encode as { [WRITER]?: { encode: object; write: Writer<never> } })[WRITER];
-  return known?.encode === encode ? known.write : undefined;
 }
 
 export function bytesOf(payload: string | Uint8Array): Uint8Array {

@@ -1,10 +1,10 @@
 import { isBytes } from "@pulsewire/runtime";
 import { losslessText, parseValue, valueText } from "@pulsewire/schemas";
 import { InvalidConfigurationError } from "../errors/errors.ts";
-import { textDecoder } from "../kit/text-codec.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import { describe, optionalText } from "../options/check-options.ts";
 import { defineTopic, isDefinition, type TopicDefinition } from "../producing/options/topic-definition.ts";
+import { textDecoder } from "../schema/codec-functions.ts";
 import type { Schema } from "../schema/schema.ts";
 
 const utf8 = new TextEncoder();

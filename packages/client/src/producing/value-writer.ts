@@ -1,7 +1,7 @@
 import { isBytes } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError, reasonOf, SchemaError, textOf } from "../errors/errors.ts";
 import { copyOfBytes, type Snapshot } from "../kit/snapshot.ts";
-import { bytesOf, isTextDecoder, type Stored } from "../kit/text-codec.ts";
+import { bytesOf, isTextDecoder, type Stored, writeValue } from "../kit/text-codec.ts";
 import {
   copyOfMessage,
   keepData,
@@ -13,7 +13,6 @@ import { describe } from "../options/check-options.ts";
 import { checkSchema } from "../schema/check-schema.ts";
 import { inputOf } from "../schema/negotiator.ts";
 import type { Schema } from "../schema/schema.ts";
-import { writeValue } from "../schema/write-value.ts";
 import type { KeyOf } from "./options/producer-options.ts";
 import { isSameOption } from "./options/topic-definition.ts";
 

@@ -1,8 +1,8 @@
 // What the two entries share.
 
 import { InvalidConfigurationError } from "../errors/errors.ts";
-import { encoder } from "../kit/text-codec.ts";
 import type { SchemaFormat } from "../schema/auto-schemas.ts";
+import { encoder } from "../schema/codec-functions.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { SchemaInfo, SchemaTypeName } from "../schema/schema-info.ts";
 import { avroOfProtobuf } from "./avro-of-protobuf.ts";

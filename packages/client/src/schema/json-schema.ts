@@ -14,7 +14,6 @@ import {
   valueText,
 } from "@pulsewire/schemas";
 import { InvalidConfigurationError, reasonOf } from "../errors/errors.ts";
-import { encoder, textDecoder } from "../kit/text-codec.ts";
 import {
   checkOptions,
   describe,
@@ -23,6 +22,7 @@ import {
   optionalText,
   trueOrFalse,
 } from "../options/check-options.ts";
+import { encoder, textDecoder } from "./codec-functions.ts";
 import { definedType, definitionText, jsonInfo, typeOf } from "./definition.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
 import { withAbilities } from "./negotiator.ts";

@@ -1,9 +1,10 @@
 import { joinLengthPrefixed, splitLengthPrefixed } from "@pulsewire/protocol";
 import type { Shape } from "@pulsewire/schemas";
 import { InvalidConfigurationError, reasonOf, SchemaError } from "../errors/errors.ts";
-import { bytesOf, encoder, type Stored } from "../kit/text-codec.ts";
+import { bytesOf, type Stored, writeValue } from "../kit/text-codec.ts";
 import { checkOptions, oneOf } from "../options/check-options.ts";
 import { checkSchema } from "./check-schema.ts";
+import { encoder } from "./codec-functions.ts";
 import {
   abilitiesOf,
   inputOf,
@@ -16,7 +17,6 @@ import {
 } from "./negotiator.ts";
 import type { Schema, SchemaReader } from "./schema.ts";
 import { isSchemaTypeName, type SchemaInfo } from "./schema-info.ts";
-import { writeValue } from "./write-value.ts";
 
 /** A pair of a key and a value, sent as one message. */
 export interface KeyValue<K, V> {

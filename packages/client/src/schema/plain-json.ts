@@ -1,7 +1,7 @@
 import { isThenable } from "@pulsewire/runtime";
 import { losslessText, parseValue } from "@pulsewire/schemas";
-import { encoder, textDecoder } from "../kit/text-codec.ts";
 import { describe } from "../options/check-options.ts";
+import { encoder, textDecoder } from "./codec-functions.ts";
 import type { Schema } from "./schema.ts";
 
 /** Returns the schema of `jsonSchema()`, which checks no type and registers nothing. */

@@ -1,5 +1,5 @@
-import { encoder } from "../kit/text-codec.ts";
 import { describe } from "../options/check-options.ts";
+import { encoder } from "./codec-functions.ts";
 import type { Schema } from "./schema.ts";
 import type { SchemaTypeName } from "./schema-info.ts";
 

@@ -18,7 +18,7 @@ import {
   ValidatedWriter,
 } from "@pulsewire/schemas";
 import { snapshotOf } from "../kit/snapshot.ts";
-import { encoder, textDecoder } from "../kit/text-codec.ts";
+import { encoder, textDecoder } from "./codec-functions.ts";
 import { definitionText, jsonInfo, textOf, typeOf } from "./definition.ts";
 import { adapting, dialectOf, withDialect } from "./json-dialect.ts";
 import { type VersionReader, withAbilities, withInput } from "./negotiator.ts";

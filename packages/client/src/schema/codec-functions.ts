@@ -1,28 +1,41 @@
+// Makes the `encode` and `decode` of this package's schemas. Both carry `storedValue`, so that a client without schemas lacks it.
 import { sameBytes } from "@pulsewire/runtime";
 import { rejectingStripped } from "@pulsewire/schemas";
-import { type EncoderCall, isTextDecoder, recordingCalls, type Stored, writerOf } from "../kit/text-codec.ts";
-import type { Schema } from "./schema.ts";
+import {
+  bytesOf,
+  type Codec,
+  type EncoderCall,
+  isTextDecoder,
+  recordedCalls,
+  textDecoders,
+  WRITER,
+  type Writer,
+} from "../kit/text-codec.ts";
 
-/**
- * Encodes a value, and can leave the payload as text.
- * @param stored Gets the value that the payload holds, also if the application has wrapped `encode`.
- */
-export function writeValue(
-  schema: Schema<never, unknown>,
-  value: unknown,
-  stored?: Stored,
-): string | Uint8Array | null {
-  const write = writerOf(schema.encode);
-  if (write !== undefined) return write(value as never, stored);
-  if (stored === undefined) return schema.encode(value as never);
-  const calls: EncoderCall[] = [];
-  const data = recordingCalls(calls, () => schema.encode(value as never));
-  if (data !== null) stored.value = storedValue(schema, value, data, calls);
-  return data;
+const strictUtf8 = new TextDecoder("utf-8", { fatal: true });
+
+/** Returns the `decode` of a schema that parses the payload as UTF-8. It throws for other bytes. */
+export function textDecoder<R>(parse: (text: string) => R): (data: Uint8Array) => R {
+  const decode = (data: Uint8Array): R => parse(strictUtf8.decode(data));
+  textDecoders.set(decode, storedValue);
+  return decode;
+}
+
+/** Returns the `encode` of a schema, which writes text as UTF-8. */
+export function encoder<T>(write: Writer<T>): (value: T) => Uint8Array {
+  const encode = (value: T): Uint8Array => {
+    const calls = recordedCalls();
+    if (calls === undefined) return bytesOf(write(value));
+    const call: EncoderCall = { given: value, value, storedValue };
+    call.data = bytesOf(write(value, call));
+    calls.push(call);
+    return call.data;
+  };
+  return Object.defineProperty(encode, WRITER, { value: { encode, write } });
 }
 
 /** Returns the value that a payload holds, given the calls of this package's `encode` functions that have led to it. */
-function storedValue(schema: Schema<never, unknown>, value: unknown, data: Uint8Array, calls: EncoderCall[]): unknown {
+function storedValue(schema: Codec, value: unknown, data: Uint8Array, calls: EncoderCall[]): unknown {
   // A schema of the application has no such call, or only turns its own text into bytes.
   const inner = calls.filter(({ given }) => typeof given === typeof value);
   // A wrapper can also compress or edit its payload, or encode a second value for a log.
