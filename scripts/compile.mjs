@@ -2,7 +2,7 @@
 import { basename, resolve } from "node:path";
 import { build } from "esbuild";
 import { withoutDocstrings } from "./member-comments.mjs";
-import { embeddedZstd, smallProtobufjs } from "./plugins.mjs";
+import { smallProtobufjs } from "./plugins.mjs";
 
 const OUTPUT = {
   outdir: "dist",
@@ -37,7 +37,7 @@ function filesOf({ outputFiles, metafile }) {
 
 /** Bundles entries to ES modules with shared chunks. Returns the files, and the source files that they contain. */
 export async function bundle({ plugins = [], ...options }) {
-  const result = await build({ ...BUNDLING, ...options, plugins: [...plugins, smallProtobufjs, embeddedZstd] });
+  const result = await build({ ...BUNDLING, ...options, plugins: [...plugins, smallProtobufjs] });
   return { files: filesOf(result), inputs: Object.keys(result.metafile.inputs) };
 }
 

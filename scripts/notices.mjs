@@ -31,7 +31,7 @@ THIS SOFTWARE, EVEN IF ADVISED OF THE POSSIBILITY OF SUCH DAMAGE.`,
 };
 
 /** Licences of code that a bundled package contains itself. */
-const INSIDE = { "@bokuweb/zstd-wasm": [ZSTANDARD], "@hpcc-js/wasm-zstd": [ZSTANDARD] };
+const INSIDE = { "@hpcc-js/wasm-zstd": [ZSTANDARD] };
 
 /** The files whose first comments are the licences of a package that has no file for them. */
 const IN_HEADERS = { "@bufbuild/protobuf": ["dist/esm/index.js", "dist/esm/wire/varint.js"] };

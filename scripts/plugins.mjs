@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, isAbsolute, join, parse, relative, resolve } from "node:path";
-import { brotliCompressSync, constants } from "node:zlib";
 
 /**
  * Replaces modules that browsers do not support by ones that throw an error. Fails the build if no import has one of the
@@ -121,31 +120,6 @@ export const smallProtobufjs = {
       const files = Object.keys(metafile?.inputs ?? {}).filter(callsUnread);
       return { errors: files.map((file) => ({ text: `Remove the type from UNREAD that ${file} reads` })) };
     });
-  },
-};
-
-/** The highest quality takes seconds, and saves only 10 KB. */
-const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
-
-/**
- * Embeds the file `zstd.wasm`, which `@bokuweb/zstd-wasm` reads from its folder, because an application's bundle would
- * lose it. The library gets a file system with only that file. Brotli reduces it to a third.
- */
-export const embeddedZstd = {
-  name: "embedded-zstd",
-  setup(setup) {
-    setup.onResolve({ filter: /^(?:fs\/promises|path)$/ }, ({ importer, resolveDir }) =>
-      /@bokuweb[\\/]zstd-wasm/.test(importer)
-        ? { path: "zstd.wasm", namespace: "embedded", pluginData: resolveDir }
-        : undefined,
-    );
-    setup.onLoad({ filter: /.*/, namespace: "embedded" }, ({ path, pluginData: folder }) => ({
-      contents: `
-        import { brotliDecompressSync } from "node:zlib";
-        const content = "${brotliCompressSync(readFileSync(join(folder, path)), BROTLI).toString("base64")}";
-        export const resolve = (_folder, file) => file;
-        export const readFile = async () => brotliDecompressSync(Buffer.from(content, "base64"));`,
-    }));
   },
 };
 

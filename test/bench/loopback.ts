@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { join } from "node:path";
-import { serve, TSX } from "./program.ts";
+import { FROM_SOURCES, serve } from "./program.ts";
 
 const WRITE_BYTES = 128 * 1024;
 
@@ -10,7 +10,7 @@ const WRITE_BYTES = 128 * 1024;
  * others.
  */
 export async function loopbackBytesPerSecond(seconds: number): Promise<number> {
-  const drain = await serve(process.execPath, [...TSX, join(import.meta.dirname, "programs/drain.ts")]);
+  const drain = await serve(process.execPath, [...FROM_SOURCES, join(import.meta.dirname, "programs/drain.ts")]);
   try {
     const socket = connect(Number(drain.firstLine), "127.0.0.1");
     await once(socket, "connect");

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { realPulsarHome, startRealBroker } from "../support/real-broker.ts";
-import { serve, TSX } from "./program.ts";
+import { FROM_SOURCES, serve } from "./program.ts";
 
 const root = join(import.meta.dirname, "../..");
 const cli = join(root, "packages/server/src/cli.ts");
@@ -23,7 +23,7 @@ export function flagsOf(settings: readonly string[]): string[] {
 
 /** Starts our server from a bundle of its command line, or from its sources. */
 export async function startOurs(bundle: string | undefined, flags: readonly string[] = []): Promise<BenchServer> {
-  const program = bundle === undefined ? [...TSX, cli] : [bundle];
+  const program = bundle === undefined ? [...FROM_SOURCES, cli] : [bundle];
   const args = [...program, "--port", "0", "--http-port", "0", "--json", ...flags];
   const { pid, readyMs, firstLine, stop } = await serve(process.execPath, args, root);
   const { serviceUrl, adminUrl } = JSON.parse(firstLine) as { serviceUrl: string; adminUrl: string };

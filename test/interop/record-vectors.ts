@@ -1,6 +1,6 @@
 // Records the frames between official clients and a real broker as test data for protocol/vectors/. It keeps one
 // example for each command, direction and client, and for each combination of fields.
-// node --conditions=source --import tsx test/interop/record-vectors.ts
+// node --conditions=source test/interop/record-vectors.ts
 import { writeFileSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";

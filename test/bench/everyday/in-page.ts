@@ -14,7 +14,7 @@ try {
   if (document.hidden) throw new Error("the page is hidden, so the client would not batch as usual");
   const schema = row.value === "zod" ? jsonSchema(Order, { name: "Order" }) : undefined;
   const perform = performerOf(ownWorkload(row, new PulsarClient({ serviceUrl }), schema, orderValues(row.value)));
-  for (let result = {}; ; ) result = await perform(await next(result));
+  for (let result = {}; ;) result = await perform(await next(result));
 } catch (error) {
   await next({ error: String(error) });
 }

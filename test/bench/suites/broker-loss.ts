@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { Context, Suite } from "../context.ts";
 import { type Findings, OURS } from "../figures.ts";
-import { output, TSX } from "../program.ts";
+import { FROM_SOURCES, output } from "../program.ts";
 
 const program = join(import.meta.dirname, "../programs/lose-broker.ts");
 /** Marking the last ledger, closing it, and one transaction for the next ledger, the list and the cursors. */
@@ -25,7 +25,7 @@ async function run({ quick, progress, graphFile }: Context): Promise<Findings> {
   const topics = quick ? 400 : 4000;
   progress(`loss of a broker with ${topics} topics`);
   const args = [String(topics), String(topics / 4), ...(graphFile === undefined ? [] : [graphFile])];
-  const { lines } = await output([process.execPath, ...TSX, program, ...args], {}, 900_000);
+  const { lines } = await output([process.execPath, ...FROM_SOURCES, program, ...args], {}, 900_000);
   const loss = JSON.parse(lines.at(-1) as string) as Loss;
   const { sent, lost, storedTwice, topicsBack } = loss;
   if (topicsBack < loss.topics) throw new Error(`only ${topicsBack} of ${loss.topics} topics are available again`);

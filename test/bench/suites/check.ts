@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { filesBelow } from "../../failures/accidents/files.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
-import { output, TSX } from "../program.ts";
+import { FROM_SOURCES, output } from "../program.ts";
 import { subscribe } from "../servers.ts";
 import { shippedFile, startShipped } from "../shipped.ts";
 
@@ -29,7 +29,7 @@ async function measure(gigabytes: number, folder: string): Promise<Figure[]> {
     await subscribe(server, TOPIC, "s");
     const entries = 1000 * Math.round((gigabytes * 1e6) / STORED_BYTES);
     const program = join(import.meta.dirname, "../programs/catch-up.ts");
-    await output([process.execPath, ...TSX, program, server.serviceUrl, TOPIC, `${entries}`, "1024", "write"]);
+    await output([process.execPath, ...FROM_SOURCES, program, server.serviceUrl, TOPIC, `${entries}`, "1024", "write"]);
   } finally {
     await server.stop();
   }

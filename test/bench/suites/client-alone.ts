@@ -2,14 +2,14 @@ import { join } from "node:path";
 import { type Context, SIZES, type Suite } from "../context.ts";
 import { type Figure, type Findings, LIMIT, median, OURS } from "../figures.ts";
 import { loopbackBytesPerSecond } from "../loopback.ts";
-import { output, serve, TSX } from "../program.ts";
+import { FROM_SOURCES, output, serve } from "../program.ts";
 import type { Phase } from "../programs/pulsewire-client.ts";
 
 const programs = join(import.meta.dirname, "../programs");
 const TARGETS: Readonly<Record<number, number>> = { 1024: 500_000, 100: 1_000_000 };
 
 async function phaseOf(program: string, mode: string, bytes: number, messages: number): Promise<Phase> {
-  const broker = await serve(process.execPath, [...TSX, join(programs, "fake-broker.ts"), String(bytes)]);
+  const broker = await serve(process.execPath, [...FROM_SOURCES, join(programs, "fake-broker.ts"), String(bytes)]);
   try {
     const client = [process.execPath, program];
     const { lines } = await output([...client, broker.firstLine, String(messages), String(bytes), mode]);

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { Context, Suite } from "../context.ts";
 import { settleDisk } from "../disk.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
-import { cpuSeconds, output, residentMb, TSX } from "../program.ts";
+import { cpuSeconds, FROM_SOURCES, output, residentMb } from "../program.ts";
 import { type BenchServer, flagsOf, realMissing, startDurable, startTunedReal, subscribe } from "../servers.ts";
 import { shippedFile } from "../shipped.ts";
 
@@ -44,7 +44,7 @@ interface Measured {
 }
 
 async function measured(program: string, ...args: (string | number)[]): Promise<Measured> {
-  const { lines } = await output([process.execPath, ...TSX, join(programs, program), ...args.map(String)]);
+  const { lines } = await output([process.execPath, ...FROM_SOURCES, join(programs, program), ...args.map(String)]);
   return JSON.parse(lines[0] ?? "{}") as Measured;
 }
 

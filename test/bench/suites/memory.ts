@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { root } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
-import { output, residentMb, TSX } from "../program.ts";
+import { FROM_SOURCES, output, residentMb } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
 import { startShipped } from "../shipped.ts";
 
@@ -27,7 +27,7 @@ async function limitedMb(caches: string, mix: string): Promise<number> {
   try {
     await output([
       process.execPath,
-      ...TSX,
+      ...FROM_SOURCES,
       join(root, "test/bench/programs/mixed-traffic.ts"),
       server.serviceUrl,
       mix,
@@ -71,7 +71,7 @@ async function run({ progress, buildPackages }: Context): Promise<Findings> {
   const resets = await output([
     process.execPath,
     "--expose-gc",
-    ...TSX,
+    ...FROM_SOURCES,
     join(root, "test/bench/programs/resets.ts"),
     "2000",
   ]);

@@ -1,14 +1,14 @@
 import { join } from "node:path";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
-import { output, TSX } from "../program.ts";
+import { FROM_SOURCES, output } from "../program.ts";
 
 const program = join(import.meta.dirname, "../../simulation/run.ts");
 const SIMULATED_PER_SECOND = 1000;
 
 async function speed(what: "cluster" | "storage", seeds: number): Promise<number> {
   const args = ["--of", what, "--seed", "1", "--seeds", String(seeds), "--quiet"];
-  const { lines } = await output([process.execPath, ...TSX, program, ...args]);
+  const { lines } = await output([process.execPath, ...FROM_SOURCES, program, ...args]);
   const [, perSecond = "NaN"] = /^(\d+) simulated seconds per second$/m.exec(lines.join("\n")) ?? [];
   return Number(perSecond);
 }

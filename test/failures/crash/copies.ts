@@ -14,7 +14,7 @@ interface BookieDamage {
 export async function completeCopies(adminUrl: string): Promise<string[]> {
   const untilMs = performance.now() + PATIENCE_MS;
   let lacking = "";
-  for (let checked = false; performance.now() < untilMs; ) {
+  for (let checked = false; performance.now() < untilMs;) {
     lacking = await whatIsLacking(adminUrl);
     if (lacking === "" && checked) return [];
     if (lacking === "") checked = (await request(adminUrl, "autorecovery/check_all_ledgers", "PUT")).ok;

@@ -151,7 +151,7 @@ console.log(`seed ${seed}`);
 if (chosen !== "ours") await python.prepare();
 const program = await bundleServer();
 let [passed, failed] = [0, 0];
-for (let round = 1; round <= rounds; ) {
+for (let round = 1; round <= rounds;) {
   const folder = mkdtempSync(join(tmpdir(), "pulsewire-crash-"));
   const earlier: TopicHistory[] = [];
   let good = true;

@@ -167,7 +167,7 @@ const forgotten: LeakCase = {
       globalThis.gc?.();
       await producer.send({ data: `${n}` });
     }
-    for (const endMs = Date.now() + 20_000; got.size < 20 && Date.now() < endMs; ) {
+    for (const endMs = Date.now() + 20_000; got.size < 20 && Date.now() < endMs;) {
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
     check(got.size === 20, `only ${got.size} of 20 messages came`);

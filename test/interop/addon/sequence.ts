@@ -190,7 +190,7 @@ export class Sequence {
     const marker = `${KINDS.marker}${this.#sent++}`;
     await Promise.all(this.#markers.map((producer) => producer.send({ data: Buffer.from(marker) })));
     const received: Message[] = [];
-    for (let missing = this.#markers.length; missing > 0; ) {
+    for (let missing = this.#markers.length; missing > 0;) {
       const message = await consumer.receive();
       const text = textOf(message);
       if (text === marker) missing--;

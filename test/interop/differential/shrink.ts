@@ -7,7 +7,7 @@ export async function shrink(failed: WalkResult, options: PairOptions): Promise<
   let smallest = failed;
   let tries = 0;
   for (let size = failed.steps.length >> 1; size >= 1; size >>= 1) {
-    for (let from = 0; from < smallest.steps.length; ) {
+    for (let from = 0; from < smallest.steps.length;) {
       const steps = smallest.steps.filter((_, i) => i < from || i >= from + size);
       const result = await playSteps(failed.walk, steps, { ...options, run: `${options.run}-${++tries}` });
       if (kindOf(result) === kindOf(failed) && result.steps.length === steps.length) smallest = result;

@@ -10,7 +10,7 @@ async function msw({ webSocketUrl, adminUrl }: Scene): Promise<void> {
   await using t = await startTestCluster({ clock: "virtual" });
   await setupWorker(...pulsarHandlers(t, { webSocketUrl, adminUrl })).start({
     quiet: true,
-    onUnhandledRequest: "bypass",
+    onUnhandledFrame: "bypass",
   });
   await using client = new PulsarClient({ serviceUrl: webSocketUrl });
   const consumer = await client.subscribe({ topic: "orders", subscription: "s", type: "Shared" });

@@ -15,6 +15,6 @@ it("the recipes pass their tests behind PgBouncer in transaction mode", { timeou
   const bin = mkdtempSync(join(tmpdir(), "pulsewire-bin-"));
   onTestFinished(() => rmSync(bin, { recursive: true }));
   const env = { ...variablesOf(pooler.url), ...FROM_SOURCES, PATH: pathWithCli(bin) };
-  const args = ["--import", "tsx", "--test", "--test-reporter=tap", "test/recipes.test.ts"];
+  const args = ["--test", "--test-reporter=tap", "test/recipes.test.ts"];
   expect(await outputOf(process.execPath, args, RECIPES, env, signal)).toMatch(/^# pass [1-9]/m);
 });

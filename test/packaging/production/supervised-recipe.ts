@@ -26,7 +26,7 @@ export class SupervisedRecipe implements Disposable {
 
   #start(file: string, env: NodeJS.ProcessEnv): void {
     const index = this.logs.push("") - 1;
-    const child = spawnBound(process.execPath, ["--import", "tsx", file], {
+    const child = spawnBound(process.execPath, [file], {
       cwd: RECIPES,
       env,
       output: "ignore",

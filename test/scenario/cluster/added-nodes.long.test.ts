@@ -108,7 +108,7 @@ describe("an added broker", () => {
     await using t = await startTestCluster({ network: "memory" });
     const webSocketUrl = "wss://pulsar.invalid/ws/binary";
     const server = setupServer(...pulsarHandlers(t, { webSocketUrl }));
-    server.listen({ onUnhandledRequest: "error" });
+    server.listen({ onUnhandledFrame: "error" });
     using _server = { [Symbol.dispose]: () => server.close() };
     const broker = await (t.cluster as RunningCluster).addBroker();
     await using client = new PulsarClient({ serviceUrl: webSocketUrl, runtime: pageRuntime(t) });

@@ -137,7 +137,7 @@ export class Scene implements AsyncDisposable {
     const partitions = await this.client.getPartitionsForTopic(topic);
     await Promise.all(partitions.map((partition) => this.client.send(partition, "end")));
     const messages: Message[] = [];
-    for (let open = partitions.length; open > 0; ) {
+    for (let open = partitions.length; open > 0;) {
       const message = await consumer.receive();
       await consumer.acknowledge(message);
       if (message.text() === "end") open--;

@@ -132,5 +132,5 @@ async function readRest(stage: Stage, consumer: Consumer, topic: string) {
 
 /** Waits for a condition, but at most for `LIMIT_MS`. */
 async function until(stage: Stage, isMet: () => boolean): Promise<void> {
-  for (const limitMs = stage.now() + LIMIT_MS; !isMet() && stage.now() < limitMs; ) await stage.sleep(250);
+  for (const limitMs = stage.now() + LIMIT_MS; !isMet() && stage.now() < limitMs;) await stage.sleep(250);
 }

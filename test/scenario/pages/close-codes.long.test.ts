@@ -148,7 +148,7 @@ describe("a cluster in memory, behind msw,", () => {
     const cluster = await startTestCluster({ network: "memory", clock: "virtual" });
     await cluster.admin.topics.create("t");
     const server = setupServer(...pulsarHandlers(cluster, { webSocketUrl: URL_OF_THE_APP }));
-    server.listen({ onUnhandledRequest: "error" });
+    server.listen({ onUnhandledFrame: "error" });
     onTestFinished(() => cluster.close().then(() => server.close()));
     return { cluster, ...(await open(URL_OF_THE_APP, answered, globalThis.WebSocket as never)) };
   }

@@ -198,7 +198,7 @@ describe("a journal directory", { timeout: 60_000 }, () => {
       journalDirectory: at(`live/${to}`),
     };
     let step = 0;
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       remove("live");
       copy("crashed", "live");
       left = ++step;

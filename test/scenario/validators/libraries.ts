@@ -17,16 +17,7 @@ import { type Feature, type Model, partsOf, type Scalar, Secret } from "./model.
 type Untyped = any;
 
 type Wrapper =
-  | "array"
-  | "record"
-  | "nullable"
-  | "optional"
-  | "defaulted"
-  | "object"
-  | "enum"
-  | "tuple"
-  | "union"
-  | "tree";
+  "array" | "record" | "nullable" | "optional" | "defaulted" | "object" | "enum" | "tuple" | "union" | "tree";
 
 /** How a library writes each kind of model. */
 export interface Words

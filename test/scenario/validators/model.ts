@@ -1,17 +1,7 @@
 import { createSeededRandom, type Random } from "@pulsewire/runtime";
 
 export type Scalar =
-  | "string"
-  | "checked"
-  | "escaped"
-  | "boolean"
-  | "int"
-  | "long"
-  | "double"
-  | "bigint"
-  | "date"
-  | "bytes"
-  | "unknown";
+  "string" | "checked" | "escaped" | "boolean" | "int" | "long" | "double" | "bigint" | "date" | "bytes" | "unknown";
 
 /**
  * A validator, independent of a library. A `checked` string has a refinement, and an `int` has bounds. Transforms

@@ -85,12 +85,7 @@ export interface BulkPlan {
 }
 
 type RolePlan =
-  | ReaderPlan
-  | ConsumerPlan
-  | SenderPlan
-  | LeaderPlan
-  | BulkPlan
-  | { role: "table"; receiverQueueSize: number };
+  ReaderPlan | ConsumerPlan | SenderPlan | LeaderPlan | BulkPlan | { role: "table"; receiverQueueSize: number };
 export type ApplicationPlan = RolePlan & { name: string };
 
 export interface ClientPlan {

@@ -16,11 +16,7 @@ import type { SchemaInfo } from "./schema-info.ts";
 
 /** An authentication of the official client. */
 type Authentication =
-  | AuthenticationTls
-  | AuthenticationAthenz
-  | AuthenticationToken
-  | AuthenticationOauth2
-  | AuthenticationBasic;
+  AuthenticationTls | AuthenticationAthenz | AuthenticationToken | AuthenticationOauth2 | AuthenticationBasic;
 
 /** Options of `new Client`. Needs `serviceUrl` or `serviceUrlProvider`. */
 export interface ClientConfig extends ClientConfigBase {

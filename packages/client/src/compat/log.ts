@@ -1,9 +1,8 @@
 import type { Logger } from "@pulsewire/runtime";
 import type { OnIgnored } from "./values.ts";
 
-/** The levels of log messages. */
-// @ts-expect-error Programs use it as the official client declares it, and only an enum allows all such uses.
-export enum LogLevel {
+/** Programs use the levels as the official client declares them, and only the type of an enum allows all such uses. */
+declare enum Level {
   /** Details of normal operation. */
   DEBUG = 0,
   /** Expected events, such as reconnections. */
@@ -14,14 +13,27 @@ export enum LogLevel {
   ERROR = 3,
 }
 
-// @ts-expect-error Only a namespace can add a function to an enum.
-export namespace LogLevel {
-  /** Returns the name of a level. */
-  // biome-ignore lint/suspicious/noShadowRestrictedNames: The official client has this name.
-  export function toString(level?: number): string {
-    return LogLevel[level ?? -1] ?? "";
-  }
+const NAMES = ["DEBUG", "INFO", "WARN", "ERROR"];
+
+/** The levels of log messages. */
+export type LogLevel = Level;
+
+export declare namespace LogLevel {
+  type DEBUG = Level.DEBUG;
+  type INFO = Level.INFO;
+  type WARN = Level.WARN;
+  type ERROR = Level.ERROR;
 }
+
+/** The levels of log messages. `toString` returns the name of a level. */
+export const LogLevel: typeof Level & { toString(level?: number): string } = {
+  ...(NAMES as object),
+  DEBUG: 0,
+  INFO: 1,
+  WARN: 2,
+  ERROR: 3,
+  toString: (level: number = -1) => NAMES[level] ?? "",
+};
 
 /** Receives log messages. `file` is always `pulsewire`, and `line` is always 0. */
 export type LogHandler = (level: LogLevel, file: string, line: number, message: string) => void;

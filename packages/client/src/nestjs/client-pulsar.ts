@@ -92,7 +92,7 @@ export class ClientPulsar extends ClientProxy {
   #replies: Promise<Reader<unknown>> | undefined;
   #closing: Promise<void> | undefined;
   /** The limit of what `close` waits for. Each stored event starts it again. */
-  #closeLimit: Timeout<void> | undefined;
+  #closeLimit: Timeout<undefined> | undefined;
 
   /** Creates the proxy, which connects on first use. Throws `InvalidConfigurationError` for an invalid option. */
   constructor(options: ClientPulsarOptions) {

@@ -4,12 +4,7 @@
 export const DEPTH_MAX = 100;
 
 export type ScalarType =
-  | `${"int" | "uint" | "sint" | "fixed" | "sfixed"}${32 | 64}`
-  | "float"
-  | "double"
-  | "bool"
-  | "string"
-  | "bytes";
+  `${"int" | "uint" | "sint" | "fixed" | "sfixed"}${32 | 64}` | "float" | "double" | "bool" | "string" | "bytes";
 
 export type ValueType = ScalarType | EnumType | MessageType;
 

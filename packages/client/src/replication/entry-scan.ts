@@ -65,7 +65,7 @@ export class EntryScan<T> {
     const { topic, readCompacted } = this.#options;
     const { last: end } = await raw.lastMessageId();
     if (end.entryId < 0) return;
-    for (let quietMs = 0; quietMs < SILENCE_MS_MAX; ) {
+    for (let quietMs = 0; quietMs < SILENCE_MS_MAX;) {
       this.#request(raw);
       await this.#arrived(clock);
       if (this.#failure !== undefined) throw this.#failure;

@@ -37,7 +37,7 @@ export class RemoteSubscriptions {
     const { numberOfEntries } = await this.#http.json<InternalStats>("GET", `${pathOf(topic)}/internalStats`);
     let found: EntryPosition | undefined;
     // The entries are replicated in order, so half of the rest is excluded each time.
-    for (let [low, high] = [0, numberOfEntries]; low < high; ) {
+    for (let [low, high] = [0, numberOfEntries]; low < high;) {
       const middle = Math.ceil((low + high) / 2);
       const entry = await this.#replicatedEntry(topic, middle, high);
       if (entry !== undefined && comparePositions(entry.source, source) <= 0) {

@@ -11,8 +11,7 @@ import { useViewState } from "../views/view-state.tsx";
 
 /** What to read, or why the user's input cannot be used. */
 export type Reading =
-  | { readonly start: FeedStart; readonly partition: number | undefined }
-  | { readonly mistake: string };
+  { readonly start: FeedStart; readonly partition: number | undefined } | { readonly mistake: string };
 
 const STARTS = { newest: "Newest", oldest: "Oldest", at: "From a time or id", compacted: "Compacted" } as const;
 

@@ -15,7 +15,7 @@ export function element(tag: number, content: readonly number[] | Uint8Array): n
 /** Returns the elements in the content of a DER element. Throws an `Error` for invalid bytes. */
 export function elementsIn(bytes: Uint8Array): DerElement[] {
   const elements: DerElement[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const tag = bytes[at] as number;
     let length = bytes[at + 1] ?? -1;
     at += 2;

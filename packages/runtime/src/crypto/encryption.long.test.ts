@@ -1,4 +1,4 @@
-import { generateKeyPairSync, type KeyPairKeyObjectResult, webcrypto } from "node:crypto";
+import { generateKeyPairSync, webcrypto } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { nodeEncryption } from "../node/node-encryption.ts";
 import { createWebEncryption } from "../web/web-encryption.ts";
@@ -11,8 +11,7 @@ const pair = generateKeyPairSync("rsa", { modulusLength: 2048 });
 const other = generateKeyPairSync("rsa", { modulusLength: 2048 });
 const publicKeys = ["spki", "pkcs1"].map((type) => pair.publicKey.export({ type: type as "spki", format: "pem" }));
 const privateKeys = ["pkcs8", "pkcs1"].map((type) => pair.privateKey.export({ type: type as "pkcs8", format: "pem" }));
-const publicPem = (keys: KeyPairKeyObjectResult): string =>
-  keys.publicKey.export({ type: "spki", format: "pem" }).toString();
+const publicPem = (keys): string => keys.publicKey.export({ type: "spki", format: "pem" }).toString();
 const key = new Uint8Array(32).map((_, i) => i * 3);
 const iv = new Uint8Array(12).fill(5);
 const payload = new TextEncoder().encode("for your eyes only");

@@ -1,4 +1,4 @@
-import { generateKeyPairSync, type KeyPairKeyObjectResult, sign, X509Certificate } from "node:crypto";
+import { generateKeyPairSync, type KeyObject, sign, X509Certificate } from "node:crypto";
 
 /** Encodes a DER value of less than 256 bytes. */
 function der(tag: number, ...parts: (string | number[] | Uint8Array)[]): Buffer {
@@ -9,7 +9,7 @@ function der(tag: number, ...parts: (string | number[] | Uint8Array)[]): Buffer 
 /** Returns a certificate that has signed itself, and its key. Node has no function for that, and `openssl` starts slowly. */
 export function certify(
   commonName: string,
-  { publicKey, privateKey }: KeyPairKeyObjectResult = generateKeyPairSync("ed25519"),
+  { publicKey, privateKey }: Record<"publicKey" | "privateKey", KeyObject> = generateKeyPairSync("ed25519"),
 ): { cert: string; key: string } {
   const ed25519 = der(0x30, der(6, [43, 101, 112]));
   const name = der(0x30, der(0x31, der(0x30, der(6, [85, 4, 3]), der(12, commonName))));

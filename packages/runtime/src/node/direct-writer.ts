@@ -80,7 +80,7 @@ export class DirectWriter {
       buffer.set(start);
     }
     this.invalidateTail();
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const piece = bytes.subarray(done, done + buffer.length - kept);
       const [blockOffset, filled] = [offset + done - kept, kept + piece.length];
       buffer.set(piece, kept);

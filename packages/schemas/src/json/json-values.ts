@@ -30,7 +30,7 @@ export function parseValue(text: string, keepsDigits = false): unknown {
 
 /** Returns whether a text has 16 digits in a row. Reads each possible row from its end, and so skips most characters. */
 function hasLongNumber(text: string): boolean {
-  for (let start = 0, at = 15; at < text.length; ) {
+  for (let start = 0, at = 15; at < text.length;) {
     const code = text.charCodeAt(at);
     if (code < 48 || code > 57) {
       start = at + 1;

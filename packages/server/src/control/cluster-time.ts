@@ -59,7 +59,7 @@ export class ClusterTime implements Disposable {
       includesUnsettled: untilAcknowledged,
     };
     let leastBacklog = Number.POSITIVE_INFINITY;
-    for (let movedMs = 0; movedMs < COLLECTING_MS * COLLECTING_STEPS; ) {
+    for (let movedMs = 0; movedMs < COLLECTING_MS * COLLECTING_STEPS;) {
       const pending = await this.stillness.reached(timeoutMs, options);
       if (pending.length > 0) return pending;
       const dueMs = clock.dueWithin(COLLECTING_MS);

@@ -15,7 +15,7 @@ const READ_ENTRIES_MAX = 1000;
 /** Returns all entries of a ledger in order. Reads about `READ_BYTES` at a time. */
 export async function* entriesOf({ reader }: Pick<ClosedLedger, "reader">): AsyncGenerator<ReadEntry> {
   let count = 1;
-  for (let first = 0; first <= reader.lastConfirmed; ) {
+  for (let first = 0; first <= reader.lastConfirmed;) {
     const last = Math.min(first + count - 1, reader.lastConfirmed);
     const entries = await reader.read(first, last);
     yield* entries;

@@ -21,7 +21,7 @@ const URL_OF_THE_APP = "wss://pulsar.example.com/ws/binary";
 
 function listen(cluster: TestCluster, webSocketUrl: string): Disposable {
   const server = setupServer(...pulsarHandlers(cluster, { webSocketUrl }));
-  server.listen({ onUnhandledRequest: "error" });
+  server.listen({ onUnhandledFrame: "error" });
   return { [Symbol.dispose]: () => server.close() };
 }
 
@@ -34,7 +34,7 @@ it("a cluster that opens no port serves the application's own URLs", async () =>
   const server = setupServer(
     ...pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP, adminUrl: "https://pulsar.example.com" }),
   );
-  server.listen({ onUnhandledRequest: "error" });
+  server.listen({ onUnhandledFrame: "error" });
   try {
     // The application connects as it would in a page.
     const runtime = pageRuntime();
@@ -60,7 +60,7 @@ it.each(["/pulsar", "/a/admin/"])("serves an admin URL with the path %s", async 
   await using t = await startTestCluster({ network: "memory" });
   const adminUrl = `https://app.example.com${path}`;
   const server = setupServer(...pulsarHandlers(t, { adminUrl }));
-  server.listen({ onUnhandledRequest: "error" });
+  server.listen({ onUnhandledFrame: "error" });
   try {
     expect(await new PulsarAdmin({ serviceUrl: adminUrl }).tenants.list()).toContain("public");
   } finally {
@@ -73,7 +73,7 @@ it("asks no proxy for the URLs that msw serves, and only while it listens", asyn
   const server = setupServer(...pulsarHandlers(t, { adminUrl: "https://admin.example.com" }));
   const proxyOf = (url) => proxyFor(new URL(url), { https_proxy: "http://127.0.0.1:9" })?.host;
   const served = "https://admin.example.com:8443/admin/v2/tenants";
-  server.listen({ onUnhandledRequest: "error" });
+  server.listen({ onUnhandledFrame: "error" });
   const whileListening = [served, "https://issuer.example.com/admin/token"].map(proxyOf);
   server.close();
   expect([...whileListening, proxyOf(served)]).toEqual([undefined, "127.0.0.1:9", "127.0.0.1:9"]);
@@ -87,7 +87,7 @@ it.each(["the latest", "the given"])(
     await using other = await startTestCluster({ network: "memory" });
     const server = setupServer(...pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP }));
     if (which === "the given") pulsarHandlers(other);
-    server.listen({ onUnhandledRequest: "error" });
+    server.listen({ onUnhandledFrame: "error" });
     try {
       const runtime = which === "the given" ? pageRuntime(t) : early;
       await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, runtime });
@@ -140,7 +140,7 @@ it("a client with the page runtime outlives a cluster whose clock has stopped", 
   };
   await using first = await startTestCluster({ network: "memory", clock: "virtual" });
   pulsarHandlers(first);
-  server.listen({ onUnhandledRequest: "error" });
+  server.listen({ onUnhandledFrame: "error" });
   try {
     await order(first);
     await first.close();
@@ -167,7 +167,7 @@ it("lets explore split the batches of a client with pageRuntime", async () => {
 it("serves the URLs of a cluster with several brokers", async () => {
   await using t = await startTestCluster({ network: "memory", brokers: 2 });
   const server = setupServer(...pulsarHandlers(t));
-  server.listen({ onUnhandledRequest: "error" });
+  server.listen({ onUnhandledFrame: "error" });
   try {
     await using client = new PulsarClient({ serviceUrl: t.webSocketUrl, runtime: pageRuntime() });
     const producers = await Promise.all(["a", "b", "c", "d"].map((topic) => client.createProducer({ topic })));
@@ -181,7 +181,7 @@ it.each([{ network: "memory" }, {}])("leads one URL to a living broker, with %j"
   await using t = await startTestCluster({ ...options, brokers: 2, clock: "virtual" });
   const adminUrl = "https://pulsar.example.com";
   const server = setupServer(...pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP, adminUrl }));
-  server.listen({ onUnhandledRequest: "error" });
+  server.listen({ onUnhandledFrame: "error" });
   using _ = { [Symbol.dispose]: () => server.close() };
   await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, logger: SILENT });
   await client.send("orders", "before");
@@ -208,7 +208,7 @@ it("lets go of a closed cluster, although msw keeps the handlers of its sockets"
     await using t = await startTestCluster({ network: "memory" });
     const handlers = pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP });
     const server = setupServer();
-    server.listen({ onUnhandledRequest: "error" });
+    server.listen({ onUnhandledFrame: "error" });
     server.use(...handlers);
     const client = new PulsarClient({ serviceUrl: URL_OF_THE_APP });
     await client.send("orders", "apples");
@@ -233,7 +233,7 @@ it("lets go of a closed cluster, although msw keeps the handlers of its sockets"
 it("closing the cluster closes the application's connection", async () => {
   const t = await startTestCluster({ network: "memory" });
   const server = setupServer(...pulsarHandlers(t, { webSocketUrl: URL_OF_THE_APP }));
-  server.listen({ onUnhandledRequest: "bypass" });
+  server.listen({ onUnhandledFrame: "bypass" });
   try {
     await t.close();
     const client = new PulsarClient({

@@ -145,7 +145,7 @@ function prepareInPlace(path: string, bytes: Buffer): PreparedWrite {
 }
 
 function writeAt(file: number, bytes: Buffer, position: number): void {
-  for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done, bytes.length - done, position + done);
+  for (let done = 0; done < bytes.length;) done += writeSync(file, bytes, done, bytes.length - done, position + done);
 }
 
 function closing(file: number, action: () => void): void {

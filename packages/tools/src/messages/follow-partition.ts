@@ -38,7 +38,7 @@ export async function followPartition(
   const { topic, queueSize } = first;
   const isStored = start !== undefined;
   let bookmark = start;
-  for (let reader = first; !output.isEnded; ) {
+  for (let reader = first; !output.isEnded;) {
     const current = reader;
     const isStale = (): boolean => isStored && current.wasDisconnected;
     // Closing ends the wait for a message. The call below reports a failure.

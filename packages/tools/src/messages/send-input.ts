@@ -72,7 +72,7 @@ async function checkText(stream: Readable, name: string): Promise<void> {
   if (!("fd" in stream && typeof stream.fd === "number" && fstatSync(stream.fd).isFile())) return;
   const lines = new TextLines(name, { check: checkHeap });
   try {
-    for (let position = 0; !stream.destroyed; ) {
+    for (let position = 0; !stream.destroyed;) {
       const { buffer, bytesRead } = await promisify(read)(stream.fd, Buffer.allocUnsafe(2 ** 16), 0, 2 ** 16, position);
       if (bytesRead === 0) return void lines.end();
       lines.push(buffer.subarray(0, bytesRead));

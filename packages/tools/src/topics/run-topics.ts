@@ -88,7 +88,7 @@ async function watch(
   const { stdout } = process;
   const redraw = isTerminal(stdout) && !json ? createLogUpdate(stdout, { showCursor: true }) : undefined;
   let earlierNotes = "";
-  for (let look = first; ; ) {
+  for (let look = first; ;) {
     const notes = look.notes.join("\n");
     if (redraw !== undefined) redraw(fitted([notes, look.text].filter(Boolean).join("\n"), stdout));
     else {

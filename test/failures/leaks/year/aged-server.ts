@@ -62,7 +62,7 @@ export class AgedServer {
     await this.t.settle();
     // LevelDB's own thread can replace files during the copy.
     const listing = (): string => `${readdirSync(dataDir, { recursive: true })} ${folderBytes(dataDir)}`;
-    for (let before = ""; before !== listing(); ) {
+    for (let before = ""; before !== listing();) {
       before = listing();
       rmSync(copy, { recursive: true, force: true });
       try {

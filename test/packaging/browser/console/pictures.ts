@@ -1,11 +1,11 @@
 // Takes pictures of the console's pages, wide and narrow, light and dark.
-// node --conditions=source --import tsx test/packaging/browser/console/pictures.ts FOLDER [PATTERN]   PATTERN selects pictures by their names, such as "messages|390-dark"
+// node --conditions=source test/packaging/browser/console/pictures.ts FOLDER [PATTERN]   PATTERN selects pictures by their names, such as "messages|390-dark"
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { launchChromium } from "../../../support/chromium.ts";
 import { startDemoCluster } from "./demo-cluster.ts";
 
-// node --conditions=source --import tsx test/packaging/browser/console/pictures.ts --manual   replaces the picture in the manual
+// node --conditions=source test/packaging/browser/console/pictures.ts --manual   replaces the picture in the manual
 const isManual = process.argv[2] === "--manual";
 const [folder = "pictures", pattern = ""] = isManual ? ["docs", "^subscriptions-1280-light"] : process.argv.slice(2);
 

@@ -141,7 +141,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     this.#timer = undefined;
     this.#isDue = false;
     const attempts: LoanAttempt[] = [];
-    for (let bytes = 0; attempts.length < maxMessages && bytes < maxBytes; ) {
+    for (let bytes = 0; attempts.length < maxMessages && bytes < maxBytes;) {
       const attempt = this.startNext(true);
       if (attempt === undefined) break;
       bytes += attempt.message.size;

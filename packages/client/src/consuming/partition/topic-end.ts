@@ -129,7 +129,7 @@ export class TopicEnd {
     const { place, intake, seeker, acks, isLive } = this.#parts;
     let end = { last, markDelete };
     const { life } = consumer;
-    for (let quietMs = 0; quietMs < context.operationTimeoutMs && life === consumer.life; ) {
+    for (let quietMs = 0; quietMs < context.operationTimeoutMs && life === consumer.life;) {
       if (!isLive()) await consumer.whenAttached();
       if (this.#isQueued(end) || intake.heldBack) return true;
       if (!place.hasMore(last, end.markDelete)) return this.#afterEnd(end);

@@ -138,8 +138,7 @@ function brokerValues(settings: Readonly<Record<string, string | undefined>>): L
 
 /** What the admin client calls a policy. */
 type ClientName =
-  | { readonly ofNamespace: NamespacePolicy; readonly ofTopic: TopicPolicy }
-  | { readonly quotaType: BacklogQuotaType };
+  { readonly ofNamespace: NamespacePolicy; readonly ofTopic: TopicPolicy } | { readonly quotaType: BacklogQuotaType };
 
 type Route<T> = ClientName & {
   /** The name in the subcommands `set-…` and `remove-…`. */

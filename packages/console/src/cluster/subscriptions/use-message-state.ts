@@ -64,9 +64,7 @@ export function useEntry(message: SeenMessage, enabled: boolean): Answer<Skipped
 
 /** The state of a message, in which an open message can turn out to wait for its delivery time. */
 export type TimedState =
-  | MessageState
-  | { readonly kind: "delayed" }
-  | { readonly kind: "open-or-delayed"; readonly reason: string };
+  MessageState | { readonly kind: "delayed" } | { readonly kind: "open-or-delayed"; readonly reason: string };
 
 /** Tells delayed messages from other open ones. Returns `undefined` until the cluster has answered. */
 export function useTimedState({ topic, stats, nowMs, stateOf }: Watched, message: SeenMessage): TimedState | undefined {

@@ -128,7 +128,7 @@ describe("LZ4 in WebAssembly", () => {
       for (let more = bits === 15; more; more = block[at++] === 255) sum += block[at] as number;
       return sum;
     };
-    for (let match: ReturnType<typeof lastMatch>; ; ) {
+    for (let match: ReturnType<typeof lastMatch>; ;) {
       const token = block[at++] as number;
       const literals = length(token >> 4);
       at += literals + 2;

@@ -12,7 +12,7 @@ export async function copyBytes(
   signal?: AbortSignal,
 ): Promise<number> {
   let checksum = crc32c(new Uint8Array(0));
-  for (let offset = 0; offset < sizeBytes; ) {
+  for (let offset = 0; offset < sizeBytes;) {
     signal?.throwIfAborted();
     const piece = await from.read(offset, Math.min(PIECE_BYTES, sizeBytes - offset));
     if (piece.length === 0) throw new StorageError("Corrupt", `a file ends at byte ${offset} instead of ${sizeBytes}`);

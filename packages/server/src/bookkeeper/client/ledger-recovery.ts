@@ -81,7 +81,7 @@ export class LedgerRecovery {
     const isClosed = metadata.state === "CLOSED";
     const lac = isClosed ? lastKeptId(metadata) : await this.#fenceAtLac(ledger);
     let last: LedgerEntry | undefined;
-    for (let next = isClosed ? undefined : await this.#find(ledger, lac + 1); next !== undefined; ) {
+    for (let next = isClosed ? undefined : await this.#find(ledger, lac + 1); next !== undefined;) {
       last = next;
       next = await this.#find(ledger, next.entryId + 1);
     }

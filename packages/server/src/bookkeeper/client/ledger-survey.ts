@@ -81,7 +81,7 @@ class Copies {
     if (part.state === "CLOSED") return judgeLedger(part, this.#copies);
     const gapMax = scope === "thorough" ? GAP_MAX.thorough : GAP_MAX.usual;
     let next = last + 1;
-    for (let end = last + gapMax; next <= end; ) {
+    for (let end = last + gapMax; next <= end;) {
       await this.#read(next, end);
       next = end + 1;
       const found = Math.max(...Array.from(this.#copies.values(), ({ intact }) => intact.at(-1)?.[1] ?? -1));

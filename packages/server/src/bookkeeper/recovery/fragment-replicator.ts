@@ -90,7 +90,7 @@ export class FragmentReplicator {
     const targets = await this.targets(ledger.metadata, fragment, replacement);
     await this.#copyAll(ledger, span, targets, replacement);
     if (targets.every((bookie, i) => bookie === fragment.bookies[i])) return;
-    for (let current = await this.#ledgers.read(ledger.ledgerId); ; ) {
+    for (let current = await this.#ledgers.read(ledger.ledgerId); ;) {
       const moved = withReplaced(current.metadata, fragment, targets);
       if ((await this.#ledgers.update(current, moved)) !== undefined) return;
       current = await this.#ledgers.read(ledger.ledgerId);

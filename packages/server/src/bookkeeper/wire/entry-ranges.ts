@@ -57,7 +57,7 @@ export function* idsOf(ranges: EntryRanges): Generator<number> {
 /** Returns the index of the first range that ends at or after an id. */
 function indexAtOrAfter(ranges: EntryRanges, id: number): number {
   let low = 0;
-  for (let high = ranges.length; low < high; ) {
+  for (let high = ranges.length; low < high;) {
     const middle = (low + high) >>> 1;
     if ((ranges[middle] as EntryRange)[1] < id) low = middle + 1;
     else high = middle;

@@ -59,12 +59,7 @@ export interface InspectRequest {
 }
 
 export type BookieRequest =
-  | InspectRequest
-  | AddRequest
-  | ReadRequest
-  | ReadLacRequest
-  | DeleteLedgerRequest
-  | LimboRequest;
+  InspectRequest | AddRequest | ReadRequest | ReadLacRequest | DeleteLedgerRequest | LimboRequest;
 
 export interface AddResponse {
   readonly type: "added";
@@ -118,9 +113,4 @@ export interface InspectResponse {
 }
 
 export type BookieResponse =
-  | InspectResponse
-  | AddResponse
-  | ReadResponse
-  | ReadLacResponse
-  | DeleteLedgerResponse
-  | LimboResponse;
+  InspectResponse | AddResponse | ReadResponse | ReadLacResponse | DeleteLedgerResponse | LimboResponse;

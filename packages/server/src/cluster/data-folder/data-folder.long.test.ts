@@ -20,7 +20,7 @@ afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 /** Publishes messages until one is acknowledged, because this client does not resend failed messages itself. */
 async function storeOne(cluster: RunningCluster): Promise<void> {
-  for (let stored = false; !stored; ) {
+  for (let stored = false; !stored;) {
     const client = await ProtocolClient.connect(runtime, cluster.serviceUrl);
     const attached = await client.producer("t", 1).catch(() => undefined);
     if (attached === undefined) continue;

@@ -23,7 +23,7 @@ const page = {
   rules,
   identity: ANONYMOUS,
   clock: { now: () => 100_000 },
-  random: { bytes: () => [1, 171] },
+  random: { bytes: () => Uint8Array.of(1, 171) },
   schemas: { forConsumer: () => undefined, forMessages: () => undefined },
 };
 const OWN = `page-${ANONYMOUS.id}-`;

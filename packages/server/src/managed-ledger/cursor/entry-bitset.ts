@@ -78,7 +78,7 @@ export class EntryBitset {
     for (const index of [...this.#chunks.keys()].sort((a, b) => a - b)) {
       const { words } = this.#chunks.get(index) as Chunk;
       const base = index * CHUNK_SIZE;
-      for (let bit = firstBit(words, 0, false); bit < CHUNK_SIZE; ) {
+      for (let bit = firstBit(words, 0, false); bit < CHUNK_SIZE;) {
         const end = firstBit(words, bit, true);
         if (base + bit === last + 1) last = base + end - 1;
         else {

@@ -245,7 +245,7 @@ export class LedgerCursor implements ManagedCursor {
   nextUnacknowledged(position: Position): Position {
     const { list } = this.#host;
     const first = list.next(this.markDeleted);
-    for (let at = comparePositions(position, first) < 0 ? first : position; ; ) {
+    for (let at = comparePositions(position, first) < 0 ? first : position; ;) {
       const entryId = this.#acks.nextUnacked(at.ledgerId, at.entryId);
       if (entryId === at.entryId || !list.has(at)) return at;
       at = list.next({ ledgerId: at.ledgerId, entryId: entryId - 1 });

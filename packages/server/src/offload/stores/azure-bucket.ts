@@ -33,7 +33,7 @@ export class AzureBucket implements Bucket {
    * @param variable Returns a variable of the environment, where Pulsar looks for the account too.
    */
   static async open(target: BucketTarget, variable: (name: string) => string | undefined): Promise<AzureBucket> {
-    const sdk = await loadSdk<Sdk>(target.driver, "@azure/storage-blob", "@12.32");
+    const sdk = await loadSdk<Sdk>(target.driver, "@azure/storage-blob");
     const required = (name: string, format: RegExp, content: string): string => {
       const value = variable(name)?.trim() ?? "";
       if (format.test(value)) return value;

@@ -23,7 +23,7 @@ const ANONYMOUS = "anonymous";
 interface Client {
   readonly storage: Storage;
   /** Sends requests with the credentials of `storage`. */
-  readonly http: Pick<Storage["authClient"], "request">;
+  readonly http: Pick<Storage["storageTransport"]["authClient"], "request">;
 }
 
 export interface GcsPlatform {
@@ -71,7 +71,7 @@ export class GcsBucket implements Bucket {
 
   /** Rejects with `InvalidConfiguration` if the SDK is not installed, or if the key file is not valid. */
   static async open(target: BucketTarget, platform: GcsPlatform): Promise<GcsBucket> {
-    const sdk = await loadSdk<Sdk>(target.driver, "@google-cloud/storage", "@7");
+    const sdk = await loadSdk<Sdk>(target.driver, "@google-cloud/storage");
     const connect = (): Promise<Client> => clientFor(sdk, target, platform.readFile);
     return new GcsBucket(target, await connect(), connect, platform);
   }
@@ -161,7 +161,7 @@ export class GcsBucket implements Bucket {
     const onCut = (): void => cut.reject(new Error("the connection closed before the end of the response"));
     const receive = async (): Promise<Transferred> => {
       const { status, headers, data } = await this.#client.http.request({
-        ...transfer,
+        ...(transfer as Transfer & { body?: Uint8Array<ArrayBuffer> }),
         responseType: "stream",
         // The library's own errors would contain the request, with its token and its bytes.
         validateStatus: () => true,
@@ -171,8 +171,7 @@ export class GcsBucket implements Bucket {
           return send({ ...options, agent: agent as never });
         },
       });
-      // The headers are a plain object in some versions of the library.
-      if (status < 300 || status === 308) return { status, headers: new Headers(headers), data: await read(data) };
+      if (status < 300 || status === 308) return { status, headers, data: await read(data) };
       throw Object.assign(new Error(`status ${status}`), { code: status }, errorIn(await textOf(data)));
     };
     return Promise.race([receive(), cut.promise]);
@@ -211,7 +210,7 @@ async function clientFor(sdk: Sdk, { endpoint, credentials }: BucketTarget, read
   // As in the SDK, another endpoint does not receive the credentials of the machine.
   const hasCredentials = isGoogle || keyFile !== undefined;
   const storage = new sdk.Storage({
-    // No request needs the project, but version 9 would ask the machine's metadata service for it.
+    // No request needs the project, but the library would ask the machine's metadata service for it.
     projectId: "unused",
     useAuthWithCustomEndpoint: hasCredentials,
     // With an API key, the library looks for no other credentials.
@@ -219,8 +218,7 @@ async function clientFor(sdk: Sdk, { endpoint, credentials }: BucketTarget, read
     ...(endpoint === undefined ? {} : { apiEndpoint: endpoint }),
     ...(keyFile === undefined ? {} : { credentials: await readServiceAccountKey(keyFile, readFile) }),
   });
-  // Version 9 has moved the client.
-  const { authClient } = (storage as { storageTransport?: Pick<Storage, "authClient"> }).storageTransport ?? storage;
+  const { authClient } = storage.storageTransport;
   // For another endpoint, sign a token with the key instead of asking Google for one.
   authClient.useJWTAccessWithScope = !isGoogle;
   return { storage, http: hasCredentials ? authClient : authClient.fromAPIKey(ANONYMOUS) };

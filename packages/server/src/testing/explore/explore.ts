@@ -153,7 +153,7 @@ class Explorer {
     const occurredIn = (ids: readonly string[], { occurrences }: RunResult): readonly string[] =>
       ids.filter((id) => occurrences.some(({ point }) => point.id === id || point.orderId === id));
     let [plan, result] = [occurredIn(planned, failed), failed];
-    for (let at = 0; at < plan.length && plan.length > 1; ) {
+    for (let at = 0; at < plan.length && plan.length > 1;) {
       const shorter = plan.filter((_, i) => i !== at);
       const tried = await this.#run(shorter);
       if (tried.verdict !== "failed" || tried.occurrences.length === 0) at++;

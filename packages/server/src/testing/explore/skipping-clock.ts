@@ -164,7 +164,7 @@ export class SkippingClock implements Clock {
 
   async #drive(): Promise<void> {
     const { real, isComputing, hasOutsiders, isWorking } = this.#options;
-    for (let quiet = 0; !this.#isStopped; ) {
+    for (let quiet = 0; !this.#isStopped;) {
       await new Promise<void>((resolve) => real.soon(resolve));
       quiet = this.#soon > 0 || this.#hasWorked ? 0 : quiet + 1;
       this.#hasWorked = false;

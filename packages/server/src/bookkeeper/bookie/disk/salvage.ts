@@ -97,7 +97,7 @@ async function* intactEntriesOf(disk: Disk, path: string, fromOffset: number): A
   try {
     const { sizeBytes } = file;
     const scanner = new RecordScanner(file);
-    for (let offset = fromOffset; offset < sizeBytes; ) {
+    for (let offset = fromOffset; offset < sizeBytes;) {
       const scanned = await scanner.at(offset);
       if (scanned.kind === "record" && isEntry(scanned.head)) yield entryOf(scanned.head, scanned.payload);
       offset = "endOffset" in scanned ? scanned.endOffset : await scanner.after(offset, sizeBytes);

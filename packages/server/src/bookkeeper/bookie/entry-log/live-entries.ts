@@ -22,7 +22,7 @@ export async function copyLiveEntries(log: EntryLog, target: LiveEntriesTarget):
   const scanner = new RecordScanner(log.file, log.mapOffset ?? log.lengthBytes);
   const entries: LedgerEntry[] = [];
   let batchOffset = 0;
-  for (let offset = ENTRY_LOG_HEADER_BYTES; ; ) {
+  for (let offset = ENTRY_LOG_HEADER_BYTES; ;) {
     const scanned = await scanner.at(offset);
     if (scanned.kind === "broken") return offset;
     const isBatchComplete = scanned.kind === "end" || offset - batchOffset >= BATCH_BYTES_MAX;

@@ -95,7 +95,7 @@ async function countEntries(
 ): Promise<number> {
   const scanner = new RecordScanner(log.file, sizeBytes);
   let end = ENTRY_LOG_HEADER_BYTES;
-  for (let offset = ENTRY_LOG_HEADER_BYTES; ; ) {
+  for (let offset = ENTRY_LOG_HEADER_BYTES; ;) {
     const scanned = await scanner.at(offset);
     if (scanned.kind === "end") return end;
     if (scanned.kind === "broken") {

@@ -34,7 +34,7 @@ export function encodeEntries(entries: readonly LedgerEntry[]): Uint8Array {
 /** Decodes the result of `encodeEntries`. The payloads are views of the bytes. Stops at the first damaged entry. */
 export function decodeEntries(bytes: Uint8Array): LedgerEntry[] {
   const entries: LedgerEntry[] = [];
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const head = readHead(bytes, offset);
     if (head === undefined) return entries;
     const start = offset + RECORD_HEAD_BYTES;

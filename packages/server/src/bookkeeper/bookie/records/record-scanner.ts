@@ -38,7 +38,7 @@ export class RecordScanner {
 
   /** Searches for an intact head that `wanted` accepts, starting at `fromOffset`. Returns its offset. */
   async find(fromOffset: number, wanted: (head: RecordHead, offset: number) => boolean): Promise<number | undefined> {
-    for (let start = fromOffset; start + RECORD_HEAD_BYTES <= this.#sizeBytes; ) {
+    for (let start = fromOffset; start + RECORD_HEAD_BYTES <= this.#sizeBytes;) {
       const length = Math.min(WINDOW_BYTES, this.#sizeBytes - start);
       const bytes = (await this.#bytes(start, length)) as Uint8Array;
       for (let i = 0; i + RECORD_HEAD_BYTES <= bytes.length; i++) {

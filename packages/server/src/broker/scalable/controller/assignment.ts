@@ -59,7 +59,7 @@ export function assignSegments(
 function consumersOf(segments: readonly Segment[], consumers: number): number[] {
   const counts = segments.map(() => 1);
   let left = consumers - segments.length;
-  for (let added = -1; left > 0 && added !== 0; ) {
+  for (let added = -1; left > 0 && added !== 0;) {
     added = 0;
     for (const [i, { entryBucketSplits }] of segments.entries()) {
       if (left === 0 || (counts[i] as number) > entryBucketSplits.length) continue;

@@ -75,7 +75,7 @@ export class SharedDispatcher extends QueueDispatcher {
   /** Returns the next consumer in turn among the available ones with the best priority. */
   #next(): AttachedConsumer | undefined {
     const { consumers } = this;
-    for (let start = 0; start < consumers.length; ) {
+    for (let start = 0; start < consumers.length;) {
       const end = endOfLevel(consumers, start);
       for (let k = 0; k < end - start; k++) {
         const index = (this.#turn + k) % (end - start);
