@@ -1,6 +1,5 @@
 import { join, parse } from "node:path";
 import { build, type Plugin } from "esbuild";
-import { embeddedZstd } from "../../scripts/plugins.mjs";
 
 export const root: string = join(import.meta.dirname, "../..");
 
@@ -37,12 +36,12 @@ export async function bundle({
     metafile: true,
     platform: "node",
     format: "esm",
-    target: "node20.19",
+    target: "node26",
     conditions: ["source"],
     // classic-level loads a native addon from its folder.
     external: ["classic-level", ...external],
     define: { __dirname: "import.meta.dirname" },
-    plugins: [...plugins, embeddedZstd],
+    plugins: [...plugins],
     logLevel: "warning",
     // CommonJS dependencies load Node's modules with `require`.
     banner: {
