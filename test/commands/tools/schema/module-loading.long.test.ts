@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { ManualClock } from "@pulsewire/runtime";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
@@ -14,10 +14,13 @@ afterAll(() => cluster.close());
 
 const check = (...args: string[]) => runCli("schema", "check", ...args, "--admin-url", cluster.adminUrl);
 
-/** Writes a module that can call `topic`. It has the form of a definition, and loads much faster than the client's sources. */
+const SCHEMA = '{ info: { name: "", type: "STRING", schema: new Uint8Array(), properties: {} } }';
+/** Its results have the form of a definition, and it loads much faster than the client's sources. */
+const TOPIC = `const topic = (name) => ({ kind: "TopicDefinition", name, schema: ${SCHEMA} });`;
+
+/** Writes a module that can call `topic`. */
 function moduleWith(name: string, code: string): string {
-  const schema = '{ info: { name: "", type: "STRING", schema: new Uint8Array(), properties: {} } }';
-  return files.write(name, `const topic = (name) => ({ kind: "TopicDefinition", name, schema: ${schema} });\n${code}`);
+  return files.write(name, `${TOPIC}\n${code}`);
 }
 
 async function exportsIn(...args: string[]): Promise<string[]> {
@@ -31,7 +34,7 @@ it.each([
   ["with #space.js", 'export default await topic("a");', ["default"]],
   ["common.cjs", 'const all = { map: new Map([["a", topic("a")]]) }; all.all = all; module.exports = all;', ["map.a"]],
   ["class.mjs", 'export class Topics { static a = topic("a"); static get b() { throw 1; } }', ["Topics.a"]],
-  ["typed.cts", 'enum Name { A = "a" } export const a: object = topic(Name.A);', ["a"]],
+  ["typed.cts", 'const a: object = topic("a"); module.exports = { a };', ["a"]],
   ["alive.mjs", 'export const a = topic("a"); setInterval(() => console.log("{"), 1); process.send("ready");', ["a"]],
   ["later.mjs", 'export const a = topic("a"); Promise.reject(new Error("no database"));', ["a"]],
 ])("finds the definitions of %s", async (name, code, expected) => {
@@ -57,11 +60,63 @@ it("ends a module that never finishes loading", async () => {
   await failing;
 });
 
-it("names the remedy for TypeScript that needs a loader", async () => {
+/** Writes a project outside the repository, and returns the path of its first file. */
+function projectWith(sources) {
   const folder = mkdtempSync(join(tmpdir(), "pulsewire-module-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, "topics.mts"), 'export * from "./orders";');
-  expect(await check(join(folder, "topics.mts"))).toEqual([2, expect.stringContaining("Install tsx")]);
+  for (const [name, text] of Object.entries(sources)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return join(folder, Object.keys(sources)[0]);
+}
+
+const exporting = (name) => `${TOPIC}\nexport const ${name}: object = topic("${name}");`;
+
+it.each(["module", undefined])(
+  "loads sources for a compiler without tsx, in a package of the type %s",
+  async (type) => {
+    const imports = ["./a.ts", "./b.js", "./c.mjs", "./d.topics", "./e", "./f.js"];
+    const main = projectWith({
+      "topics.ts": imports.map((path) => `export * from "${path}";`).join("\n"),
+      "package.json": JSON.stringify({ type }),
+      "a.ts": exporting("a"),
+      "b.ts": exporting("b"),
+      "c.mts": exporting("c"),
+      "d.topics.ts": exporting("d"),
+      "e/index.ts": exporting("e"),
+      "f.ts": exporting("unused"),
+      "f.js": type === "module" ? `${TOPIC}export const f = topic("f");` : `${TOPIC}exports.f = topic("f");`,
+    });
+    expect(await exportsIn(main)).toEqual(["a", "b", "c", "d", "e", "f"]);
+  },
+);
+
+it.each([
+  ["an enum", "export enum Name { A }", /enum.*Install tsx/],
+  ["an alias", 'export * from "@/orders";', /Cannot find .*Install tsx/],
+  ["a missing file", 'export * from "./absent.js";', /Cannot find module .*absent\.js/],
+  ["__dirname", "export const folder = __dirname;", /__dirname.*Install tsx/],
+])("names the remedy for TypeScript with %s", async (_, code, expected) => {
+  expect(await check(projectWith({ "topics.mts": code }))).toEqual([2, expect.stringMatching(expected)]);
+});
+
+it.each(['import "node:os";', "export const a = 1;"])(
+  "names the type for %s in a project of npm init",
+  async (code) => {
+    const main = projectWith({ "topics.ts": code, "package.json": '{ "type": "commonjs" }' });
+    expect(await check(main)).toEqual([2, expect.stringContaining('Node needs "type": "module" in package.json')]);
+  },
+);
+
+it("leaves TypeScript to the project's tsx, with the nearest tsconfig.json", async () => {
+  const main = projectWith({
+    "src/topics.ts": `${TOPIC}export const a = { [globalThis.config.split(/[\\\\/]/).at(-2)]: topic("a") };`,
+    "src/tsconfig.json": "{}",
+    "tsconfig.json": "{}",
+    "node_modules/tsx/index.js": "globalThis.config = process.env.TSX_TSCONFIG_PATH;",
+  });
+  expect(await exportsIn(main)).toEqual(["a.src"]);
 });
 
 it("takes several modules, patterns, and topics that select definitions", async () => {

@@ -40,7 +40,7 @@ export interface Question {
   readonly earlier: readonly SchemaInfo[];
 }
 
-export type Loaded = { readonly topics: readonly ExportedTopic[] } | { readonly error: string; readonly code?: string };
+export type Loaded = { readonly topics: readonly ExportedTopic[] } | { readonly error: string };
 
 /**
  * Loads a module in a child process, sends `Loaded`, and answers each `Question`, and the message `copy`. The process gets only the text of this
@@ -120,6 +120,6 @@ export async function hostModule(
     const place = /^ +at (?!.*(?:node_modules|node:|\[eval))(?:.*\()?(.+:\d+):\d+/m.exec(String(stack))?.[1];
     // Only Node's own report has the line of a syntax error.
     if (error instanceof SyntaxError && code === "" && place === undefined) throw error;
-    send({ error: `${String(error)}${place === undefined ? "" : ` (${place})`}`, code: String(code) });
+    send({ error: `${String(error)}${place === undefined ? "" : ` (${place})`}` });
   }
 }

@@ -7,7 +7,7 @@ import { UsageError } from "@pulsewire/workbench/usage-error";
 import { watchCreators } from "./creators.ts";
 import { type Copied, copyDefinitions, type DefinitionCopies, withMethods } from "./definition-copies.ts";
 import { type ExportedTopic, hostModule, type Loaded, type Offers, type Question } from "./module-host.ts";
-import { type Loader, nodeTypeFlags, projectLoader } from "./typescript-loader.ts";
+import { projectTsx, resolveAsCompiled, type Tsx } from "./typescript-loader.ts";
 
 const ANSWER_SECONDS = 15;
 const ERRORS_LENGTH_MAX = 8000;
@@ -23,9 +23,8 @@ const COMPILE = "Install tsx in the project (npm install --save-dev tsx), or nam
 export class TopicModule implements AsyncDisposable {
   readonly #path: string;
   readonly #clock: Clock;
-  readonly #lacksLoader: boolean;
-  /** The `tsconfig.json` that tsx has been given. */
-  readonly #config: string | undefined;
+  /** What runs the module, if it is TypeScript. */
+  readonly #loader: Tsx | "node" | undefined;
   readonly #child: ChildProcess;
   /** Resolves with the reason why the process has ended. */
   readonly #ended: Promise<string>;
@@ -36,11 +35,8 @@ export class TopicModule implements AsyncDisposable {
     this.#path = path;
     this.#clock = clock;
     const file = resolve(path);
-    const isTypeScript = /\.[cm]?tsx?$/i.test(path);
-    const loader = isTypeScript ? projectLoader(file) : undefined;
-    this.#lacksLoader = isTypeScript && (loader === undefined || loader.isCommonJs === true);
-    this.#config = loader?.variables?.TSX_TSCONFIG_PATH;
-    this.#child = startHost(file, loader ?? { flags: isTypeScript ? nodeTypeFlags() : [] }, variables);
+    this.#loader = /\.[cm]?tsx?$/i.test(path) ? (projectTsx(file) ?? "node") : undefined;
+    this.#child = startHost(file, this.#loader, variables);
     this.#ended = endOf(this.#child);
   }
 
@@ -48,9 +44,6 @@ export class TopicModule implements AsyncDisposable {
   async topics(): Promise<readonly ExportedTopic[]> {
     const loaded = await this.#answer<Loaded>();
     if ("topics" in loaded) return loaded.topics;
-    if (this.#lacksLoader && loaded.code === "ERR_UNKNOWN_FILE_EXTENSION") {
-      throw new UsageError(`${this.#path} is TypeScript, which Node ${process.versions.node} cannot run. ${COMPILE}`);
-    }
     throw this.#failure(`fails to load: ${loaded.error}`);
   }
 
@@ -103,26 +96,35 @@ export class TopicModule implements AsyncDisposable {
   }
 
   #failure(reason: string): UsageError {
-    const mayNeedLoader = this.#lacksLoader && /SyntaxError|\[ERR_|Cannot find/.test(reason);
-    const advice = mayNeedLoader ? `. It may need a loader. ${COMPILE}` : "";
-    const mayNeedConfig = this.#config !== undefined && /Cannot find|decorators/.test(reason);
-    const config = mayNeedConfig ? `. It loads with ${this.#config}; TSX_TSCONFIG_PATH chooses another file` : "";
-    return new UsageError(`${this.#path} ${reason.replace(/\s+/g, " ").trim()}${advice}${config}`);
+    return new UsageError(`${this.#path} ${reason.replace(/\s+/g, " ").trim()}${adviceFor(reason, this.#loader)}`);
   }
 }
 
-function startHost(file: string, loader: Loader, variables: Readonly<Record<string, string>>): ChildProcess {
-  const { flags, isCommonJs } = loader;
-  const url = JSON.stringify(pathToFileURL(file).href);
-  const requiring = `
-    try { return (await import("node:module")).createRequire(${url})(${JSON.stringify(file)}); }
-    catch (error) { if (error?.code !== "ERR_REQUIRE_ESM") throw error; }`;
-  // tsx adds calls of `__name` to the function when the command runs from its sources.
-  const program = `const __name = (named) => named;
-    await (${hostModule})(async () => { ${isCommonJs ? requiring : ""} return import(${url}); }, ${definitionsIn}, ${copyDefinitions}, ${watchCreators}, process);`;
+function adviceFor(reason: string, loader: Tsx | "node" | undefined): string {
+  if (loader === "node") {
+    const isCommonJs = /outside a module|Unexpected token 'export'/.test(reason);
+    if (isCommonJs) return `. Node needs "type": "module" in package.json, or else a loader. ${COMPILE}`;
+    return /SyntaxError|\[ERR_|Cannot find|in ES module scope/.test(reason) ? `. It may need a loader. ${COMPILE}` : "";
+  }
+  if (loader?.config === undefined || !/Cannot find|decorators/.test(reason)) return "";
+  return `. It loads with ${loader.config}; TSX_TSCONFIG_PATH chooses another file`;
+}
+
+function startHost(
+  file: string,
+  loader: Tsx | "node" | undefined,
+  variables: Readonly<Record<string, string>>,
+): ChildProcess {
+  const tsx = loader === "node" ? undefined : loader;
+  // Bun has no hooks, and needs none.
+  const hooks = `process.getBuiltinModule("node:module").registerHooks?.({ resolve: ${resolveAsCompiled} });`;
+  const load = `() => import(${JSON.stringify(pathToFileURL(file).href)})`;
+  const program = `${loader === "node" ? hooks : ""}
+    await (${hostModule})(${load}, ${definitionsIn}, ${copyDefinitions}, ${watchCreators}, process);`;
+  const flags = [...process.execArgv, ...(tsx ? ["--import", tsx.url] : []), "--no-warnings", "--input-type=module"];
   // Modules read `process.argv[1]` to learn whether they are the main program.
-  const args = [...process.execArgv, ...flags, "--no-warnings", "--input-type=module", "-e", program, process.execPath];
-  const env = { ...loader.variables, ...process.env, ...variables };
+  const args = [...flags, "-e", program, process.execPath];
+  const env = { TSX_TSCONFIG_PATH: tsx?.config, ...process.env, ...variables };
   return spawn(process.execPath, args, { env, stdio: ["ignore", "ignore", "pipe", "ipc"], serialization: "advanced" });
 }
 

@@ -1,42 +1,39 @@
-/** Chooses how Node runs a user's module that is TypeScript. */
+/** How Node runs a user's module that is TypeScript. */
 
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { createRequire, type ResolveHookSync } from "node:module";
 import { pathToFileURL } from "node:url";
 import { nearestFile } from "../../files/nearest-file.ts";
 
-export interface Loader {
-  readonly flags: readonly string[];
-  readonly variables?: Readonly<Record<string, string | undefined>>;
-  /** Whether it only extends `require`. */
-  readonly isCommonJs?: boolean;
+export interface Tsx {
+  readonly url: string;
+  /** The `tsconfig.json` nearest to the file. That of the current folder can have aliases that stand for other files. */
+  readonly config: string | undefined;
+}
+
+/** Returns the tsx that is installed for a file. It also runs enums, decorators and aliases, which Node does not. */
+export function projectTsx(file: string): Tsx | undefined {
+  try {
+    const url = pathToFileURL(createRequire(file).resolve("tsx")).href;
+    return { url, config: process.env.TSX_TSCONFIG_PATH ?? nearestFile(file, "tsconfig.json") };
+  } catch {
+    return undefined;
+  }
 }
 
 /**
- * Returns the loader of TypeScript that is installed for a file. It gets the `tsconfig.json` nearest to the file, because
- * it would otherwise use that of the current folder, whose aliases can stand for other files.
+ * Lets Node load sources that are written for a compiler, in which `./topics.js` and `./topics` stand for `topics.ts`.
+ * The process gets only the text of this function.
  */
-export function projectLoader(file: string): Loader | undefined {
-  const installed = (name: string): string | undefined => {
-    try {
-      return pathToFileURL(createRequire(file).resolve(name)).href;
-    } catch {
-      return undefined;
-    }
-  };
-  const config = (variable: string): Record<string, string | undefined> => ({
-    [variable]: process.env[variable] ?? nearestFile(file, "tsconfig.json"),
-  });
-  const tsx = installed("tsx");
-  if (tsx !== undefined) return { flags: ["--import", tsx], variables: config("TSX_TSCONFIG_PATH") };
-  const tsNode = installed("ts-node/register/transpile-only");
-  const compiler = installed("typescript/package.json");
-  if (tsNode === undefined || compiler === undefined) return undefined;
-  // ts-node needs an API of the compiler that TypeScript 7 lacks.
-  if (Number.parseInt(JSON.parse(readFileSync(new URL(compiler), "utf8")).version, 10) >= 7) return undefined;
-  return { flags: ["--import", tsNode], variables: config("TS_NODE_PROJECT"), isCommonJs: true };
-}
-
-export function nodeTypeFlags(): string[] {
-  return ["--experimental-transform-types"].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag));
-}
+export const resolveAsCompiled: ResolveHookSync = (specifier, context, next) => {
+  try {
+    return next(specifier, context);
+  } catch (error) {
+    const { parentURL = "" } = context;
+    if (!specifier.startsWith(".") || !/\.[cm]?ts$/.test(parentURL)) throw error;
+    const { existsSync } = process.getBuiltinModule("node:fs");
+    const sources = [specifier.replace(/(?:\.([cm]?)js)?$/, ".$1ts"), `${specifier}/index.ts`];
+    const source = sources.find((path) => existsSync(new URL(path, parentURL)));
+    if (source === undefined) throw error;
+    return next(source, context);
+  }
+};
