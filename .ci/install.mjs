@@ -3,14 +3,17 @@
 // node .ci/install.mjs [FOLDER...]   also installs the dependencies of these folders
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { requireNode } from "../packages/server/src/cli/node-version.mjs";
 import { exclusively } from "./lock.mjs";
+
+requireNode(JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).engines.node);
 
 const root = join(import.meta.dirname, "..");
 
-/** Overrides the user's own settings. The packages build on Node 20, although a library of the tests asks for Node 22. */
-const SETTINGS = ["--include=dev", "--global=false", "--engine-strict=false"];
+/** Overrides the user's own settings. */
+const SETTINGS = ["--include=dev", "--global=false"];
 
 function isInstalled(cwd) {
   const installed = join(cwd, "node_modules", ".package-lock.json");

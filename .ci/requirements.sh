@@ -40,10 +40,10 @@ unmet_requirements() {
   done
   [ ${#absent[@]} -eq 0 ] || echo "Basic programs are missing: ${absent[*]}. Install them, or add their folders to PATH."
 
-  local version remedy="Install Node 26 or newer from https://nodejs.org, which includes npm and the headers."
+  local version remedy="Install Node 26.12 or newer from https://nodejs.org, which includes npm and the headers."
   if ! [[ $(node --version 2>/dev/null) =~ ^v([0-9]+)\.([0-9]+) ]]; then
     echo "Node is missing. $remedy"
-  elif ((BASH_REMATCH[1] < 26)); then
+  elif ((BASH_REMATCH[1] * 1000 + BASH_REMATCH[2] < 26012)); then
     echo "Node ${BASH_REMATCH[0]#v} is too old. $remedy"
   elif ! has npm; then
     echo "npm is missing. $remedy"

@@ -41,9 +41,9 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
   });
 
   it.each([
-    [{ node: "echo v24.18.3" }, "Node 24.18 is too old"],
+    [{ node: "echo v26.11.3" }, "Node 26.11 is too old"],
     [{ node: "echo v25.9.0" }, "Node 25.9 is too old"],
-    [{ node: "echo v26.0.0" }, "npm is missing"],
+    [{ node: "echo v26.12.0" }, "npm is missing"],
     [{ javac: "echo javac 1.8.0_402 >&2" }, "Java 1.8.0 is too old"],
     [{ javac: "echo javac 21.0.4" }, "Java 21.0.4 is too old"],
     [{ javac: "echo javac 24" }, "Java 24 is too old"],
@@ -54,8 +54,8 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
   });
 
   it.each([
-    ["the oldest supported versions", "v26.0.0", "25", "3.10.0"],
-    ["later updates", "v26.10.1", "25.0.2", "3.11.1"],
+    ["the oldest supported versions", "v26.12.0", "25", "3.10.0"],
+    ["later updates", "v26.15.1", "25.0.2", "3.11.1"],
     ["later major versions", "v27.0.0", "26-ea", "4.0.0-rc-5"],
   ])("accepts %s of Node, Java and Maven", (_, node, java, maven) => {
     const programs = { node: `echo ${node}`, npm: "", javac: `echo javac ${java}`, mvn: `echo Apache Maven ${maven}` };
@@ -63,7 +63,7 @@ describe.runIf(process.platform === "linux")(".ci/run", () => {
   });
 
   it("asks for Node's C headers, Go, PostgreSQL and PgBouncer only in the full run", () => {
-    const programs = { node: "echo v26.1.0", npm: "" };
+    const programs = { node: "echo v26.15.0", npm: "" };
     for (const need of ["Node's C headers are missing", "Go is missing", "postgresql", "pgbouncer"]) {
       expect(runWith(programs)).not.toContainEqual(expect.stringContaining(need));
       expect(runWith(programs, { TEST_ALL: "1", PGBOUNCER: "missing" })).toContainEqual(expect.stringContaining(need));

@@ -19,7 +19,9 @@ mkdir -p node_modules && touch node_modules/.package-lock.json
 
 beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), "pulsewire clone-"));
-  cpSync(join(import.meta.dirname, "..", "..", ".ci"), join(clone, ".ci"), { recursive: true });
+  for (const path of [".ci", "package.json", "packages/server/src/cli/node-version.mjs"]) {
+    cpSync(join(import.meta.dirname, "../..", path), join(clone, path), { recursive: true });
+  }
   writeFileSync(join(clone, "package-lock.json"), "{}");
   mkdirSync(join(clone, "bin"));
   writeFileSync(join(clone, "bin", "npm"), NPM, { mode: 0o755 });
@@ -40,6 +42,15 @@ async function installUntil(text: string) {
 }
 
 const calls = (): string => readFileSync(join(clone, "calls"), "utf8");
+
+it("a start on an older Node stops with one sentence, and installs nothing", async () => {
+  writeFileSync(join(clone, "package.json"), '{ "engines": { "node": ">=99.1" } }');
+  await expect(promisify(execFile)(process.execPath, [".ci/install.mjs"], { cwd: clone, env })).rejects.toMatchObject({
+    code: 1,
+    stderr: `Pulsewire needs Node 99.1 or later, but this is Node ${process.versions.node}.\n`,
+  });
+  expect(calls).toThrow("ENOENT");
+});
 
 it("a second start waits for the installation of the first, and does not repeat it", async () => {
   const first = await installUntil("running");

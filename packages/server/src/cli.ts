@@ -1,17 +1,11 @@
 #!/usr/bin/env node
-import nodeModule from "node:module";
-import { FIRST_TUNING_MS, tuneHeapGrowth } from "./cli/heap-growth.ts";
-import { checkStandardOutput } from "./cli/standard-output.ts";
+import manifest from "../package.json" with { type: "json" };
+import { requireNode } from "./cli/node-version.mjs";
 
-// Node 20 has no compile cache.
-const cache = nodeModule as { enableCompileCache?(): unknown; flushCompileCache?(): void };
-cache.enableCompileCache?.();
-// Store the code before the tuning changes a flag, because V8 rejects code that was stored with other flags.
-setTimeout(() => cache.flushCompileCache?.(), FIRST_TUNING_MS - 100).unref();
-tuneHeapGrowth();
-checkStandardOutput();
+// Everything else loads after this check, because an old Node may fail to parse it.
+requireNode(manifest.engines.node);
+// Deno has no compile cache.
+process.getBuiltinModule("node:module").enableCompileCache?.();
 
 // Without top-level await, because the published file is a CommonJS module.
-void import("./cli/main.ts").then(async ({ main }) => {
-  process.exitCode = await main(process.argv.slice(2));
-});
+void import("./cli/program.ts");
