@@ -11,7 +11,7 @@ configure({ reactStrictMode: true, asyncUtilTimeout: 20_000 });
 
 const t = await startTestCluster({ network: "memory" });
 const server = setupServer(...pulsarHandlers(t, { webSocketUrl: `ws://${location.host}/ws/binary` }));
-server.listen({ onUnhandledRequest: "error" });
+server.listen({ onUnhandledFrame: "error" });
 
 afterEach(cleanup);
 afterAll(async () => {

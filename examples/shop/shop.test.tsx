@@ -13,7 +13,7 @@ configure({ asyncUtilTimeout: 20_000 });
 
 const t = await startTestCluster({ topics, clock: "virtual", network: "memory" });
 const server = setupServer(...pulsarHandlers(t, { webSocketUrl: import.meta.env.PULSEWIRE_WEBSOCKET_URL }));
-server.listen({ onUnhandledRequest: "error" });
+server.listen({ onUnhandledFrame: "error" });
 await startBilling(t.client);
 
 afterEach(cleanup);

@@ -54,7 +54,7 @@ async function prepare(context: TestContext, { partitions = 0, tables = "schema.
   const env = { ...process.env, PULSAR_URL: t.serviceUrl };
 
   function start(program: string, ...flags: string[]) {
-    const child = spawn(process.execPath, ["--import", "tsx", `src/${program}.ts`, ...flags], {
+    const child = spawn(process.execPath, [`src/${program}.ts`, ...flags], {
       env,
       stdio: "inherit",
     });
@@ -89,7 +89,7 @@ async function prepare(context: TestContext, { partitions = 0, tables = "schema.
 
   /** Runs a program until it exits. */
   const run = (program: string, ...flags: string[]) =>
-    promisify(execFile)(process.execPath, ["--import", "tsx", `src/${program}.ts`, ...flags], {
+    promisify(execFile)(process.execPath, [`src/${program}.ts`, ...flags], {
       env,
       signal: context.signal,
     });

@@ -21,7 +21,7 @@ interface Service {
 /** Starts the service as its own process, as in production. */
 async function startService(databaseUrl?: string): Promise<Service> {
   const env = { ...process.env, PULSAR_URL: cluster().serviceUrl, PORT: "0", DATABASE_URL: databaseUrl };
-  const child = spawn(process.execPath, ["--import", "tsx", "src/main.ts"], {
+  const child = spawn(process.execPath, ["src/main.ts"], {
     env,
     stdio: ["ignore", "pipe", "inherit"],
   });

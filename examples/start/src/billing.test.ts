@@ -1,7 +1,7 @@
 import { startTestCluster } from "@pulsewire/server/testing";
 import { expect, test } from "vitest";
-import { startBilling } from "./billing.js";
-import { billing, orders } from "./topics.js";
+import { startBilling } from "./billing.ts";
+import { billing, orders } from "./topics.ts";
 
 test("an order that is out of stock becomes a dead letter, even after a broker crash", async () => {
   await using t = await startTestCluster({ topics: [billing], clock: "virtual", network: "memory" });

@@ -1,5 +1,5 @@
 import type { PulsarClient } from "@pulsewire/client";
-import { billing } from "./topics.js";
+import { billing } from "./topics.ts";
 
 const STOCK = ["apples", "pears"];
 

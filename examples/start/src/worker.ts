@@ -1,5 +1,5 @@
 import { PulsarClient } from "@pulsewire/client";
-import { startBilling } from "./billing.js";
+import { startBilling } from "./billing.ts";
 
 const client = new PulsarClient({ serviceUrl: process.env.PULSEWIRE_URL ?? "pulsar://localhost:6650" });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => client.close({ drain: true }));

@@ -47,7 +47,7 @@ export function devParser(): Command {
     .addHelpText(
       "after",
       examples(
-        "pulsewire dev --topics src/topics.ts -- tsx watch src/worker.ts",
+        "pulsewire dev --topics src/topics.ts -- node --watch src/worker.ts",
         "pulsewire dev --reset",
         "pulsewire dev --http-port 8081 -- vite",
       ),
