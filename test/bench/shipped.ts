@@ -4,9 +4,6 @@ import { root } from "../support/bundle.ts";
 import { serve } from "./program.ts";
 import type { BenchServer } from "./servers.ts";
 
-/** Node 20 parses all of its root certificates before it runs any program if this variable is set. Java ignores it. */
-export const WITHOUT_EXTRA_CERTIFICATES = ["-u", "NODE_EXTRA_CA_CERTS"] as const;
-
 export const shippedFile = (name: string, file: string): string => join(root, "packages", name, "dist", file);
 
 export function buildPackages(names: readonly string[] = ["client", "server"]): void {
@@ -28,10 +25,6 @@ export async function startShipped(
   cli = shippedFile("server", "cli.cjs"),
 ): Promise<ShippedServer> {
   const command = [process.execPath, cli, "--port", "0", "--http-port", "0", "--json"];
-  const service = await serve(
-    "env",
-    [...WITHOUT_EXTRA_CERTIFICATES, `NODE_COMPILE_CACHE=${caches}`, ...command, ...flags],
-    root,
-  );
+  const service = await serve("env", [`NODE_COMPILE_CACHE=${caches}`, ...command, ...flags], root);
   return { ...service, ...(JSON.parse(service.firstLine) as Omit<ShippedServer, keyof typeof service>) };
 }

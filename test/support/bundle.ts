@@ -7,7 +7,7 @@ export interface BundleOptions {
   /** Path from the root of the repository. */
   entry: string;
   outfile: string;
-  plugins?: readonly Plugin[];
+  plugins?: Plugin[];
   /** Packages that the bundle imports from `node_modules`. */
   external?: readonly string[];
   /** Writes the code that loads on demand to further files beside `outfile`. Default: one file. */
@@ -15,7 +15,7 @@ export interface BundleOptions {
 }
 
 /**
- * Bundles a program, as it ships, so that it starts without the TypeScript loader.
+ * Bundles a program, as it ships, so that it starts quickly.
  * The file must be inside the repository, so that it finds external packages.
  * @returns Size of the bundle in bytes.
  */
@@ -41,7 +41,7 @@ export async function bundle({
     // classic-level loads a native addon from its folder.
     external: ["classic-level", ...external],
     define: { __dirname: "import.meta.dirname" },
-    plugins: [...plugins],
+    plugins,
     logLevel: "warning",
     // CommonJS dependencies load Node's modules with `require`.
     banner: {

@@ -39,7 +39,7 @@ export async function addProgram(folder: string, entry: string): Promise<string>
     bundle: true,
     packages: "external",
     platform: "node",
-    target: "node20",
+    target: "node26",
     format: "esm",
     logLevel: "warning",
   });

@@ -7,7 +7,7 @@ import { type Findings, OURS } from "../figures.ts";
 import { startDialogue } from "../program.ts";
 import { orderOf, summaryOf } from "../rounds.ts";
 import { flagsOf, subscribe } from "../servers.ts";
-import { shippedFile, startShipped, WITHOUT_EXTRA_CERTIFICATES } from "../shipped.ts";
+import { shippedFile, startShipped } from "../shipped.ts";
 
 const MESSAGES = 10_000;
 const RATIO = 1.5;
@@ -37,7 +37,7 @@ async function serveMs(caches: string, flags: readonly string[]): Promise<number
 
 /** Returns the time until the command of `dev` prints its first line. */
 async function devMs(caches: string, flags: readonly string[]): Promise<number> {
-  const node = ["env", ...WITHOUT_EXTRA_CERTIFICATES, `NODE_COMPILE_CACHE=${caches}`, process.execPath];
+  const node = ["env", `NODE_COMPILE_CACHE=${caches}`, process.execPath];
   const args = ["dev", "--port", "0", "--http-port", "0", ...flags, "--", "echo", "{}"];
   const startMs = performance.now();
   await using program = startDialogue("dev", [...node, shippedFile("server", "cli.cjs"), ...args]);

@@ -11,7 +11,7 @@ import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { importTime } from "../import-time.ts";
 import { output, serve } from "../program.ts";
 import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
-import { shippedFile, startShipped, WITHOUT_EXTRA_CERTIFICATES } from "../shipped.ts";
+import { shippedFile, startShipped } from "../shipped.ts";
 
 const WARM_MS = 50;
 const CLONE_MS = 5;
@@ -93,7 +93,7 @@ async function standaloneMs(rounds: number): Promise<number> {
     const times: number[] = [];
     for (let i = 0; i < rounds; i++) {
       const flags = ["-nfw", "--host=127.0.0.1", "--port=0", "--http-port=0", `--bookkeeper-dir=data/${i}`];
-      const env = [...WITHOUT_EXTRA_CERTIFICATES, `NODE_COMPILE_CACHE=${mkdtempSync(join(tree, "caches-"))}`];
+      const env = [`NODE_COMPILE_CACHE=${mkdtempSync(join(tree, "caches-"))}`];
       const { readyMs, stop } = await serve("env", [...env, join(tree, "bin", "pulsar"), "standalone", ...flags], tree);
       times.push(readyMs);
       await stop();
@@ -108,7 +108,7 @@ async function run({ quick, bundles, progress, buildPackages }: Context): Promis
   const figures: Figure[] = [];
   const notes: string[] = [
     `The bundled command line has ${Math.round(bundles.cliBytes / 1000)} kB.`,
-    "The shipped command line runs without NODE_EXTRA_CA_CERTS. Only its later starts find a compile cache, and not on Node 20.",
+    "Only the later starts of the shipped command line find a compile cache.",
   ];
   const add = (what: string, who: string, value: number, target?: number): void => {
     figures.push({ what, who, value, unit: "ms", more: false, ...(target === undefined ? {} : { target }) });

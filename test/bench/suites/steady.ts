@@ -9,7 +9,6 @@ import { type Dialogue, residentMb, startDialogue } from "../program.ts";
 import type { Period, Service, Transport } from "../programs/steady-service.ts";
 import { orderOf, summaryOf } from "../rounds.ts";
 import { type BenchServer, createPartitionedTopic } from "../servers.ts";
-import { WITHOUT_EXTRA_CERTIFICATES } from "../shipped.ts";
 
 const OFFICIAL = "pulsar-client";
 const PARTITIONS = 8;
@@ -72,7 +71,7 @@ async function withServices(
   const services = new Map<string, Dialogue<Period>>();
   for (const [i, { who, program, transport, env = {} }] of entrants.entries()) {
     const service: Service = { ...transport, serviceUrl: server.serviceUrl, topic: `${prefix}-${i}` };
-    const variables = [...WITHOUT_EXTRA_CERTIFICATES, ...Object.entries(env).map((variable) => variable.join("="))];
+    const variables = Object.entries(env).map((variable) => variable.join("="));
     services.set(who, startDialogue(who, ["env", ...variables, node, program, JSON.stringify(service)]));
   }
   try {

@@ -12,8 +12,7 @@ minio)
     program=$folder/conda/bin/minio
   fi;;
 azurite)
-  # The last version that runs on Node 20.
-  npm install --prefix "$folder" --no-audit --no-fund --ignore-scripts --loglevel=error azurite@3.35.0
+  npm install --prefix "$folder" --no-audit --no-fund --ignore-scripts --loglevel=error azurite@3.38.0
   program=$folder/node_modules/.bin/azurite-blob;;
 gcp-storage-emulator)
   python3 -m venv "$folder/venv"

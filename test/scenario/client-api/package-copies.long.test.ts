@@ -9,7 +9,6 @@ import { build } from "esbuild";
 import { firstValueFrom, lastValueFrom, toArray } from "rxjs";
 import { expect, it } from "vitest";
 import { z } from "zod";
-import { embeddedZstd } from "../../../scripts/plugins.mjs";
 
 /** Returns another copy of the package, as a bundler gives one to each part of an application. */
 async function loadCopy() {
@@ -21,11 +20,10 @@ async function loadCopy() {
     write: false,
     platform: "node",
     format: "cjs",
-    target: "node20",
+    target: "node26",
     conditions: ["source"],
     external: ["rxjs"],
     define: { "import.meta.url": JSON.stringify(import.meta.url) },
-    plugins: [embeddedZstd],
     logLevel: "error",
   });
   const module = { exports: {} };

@@ -5,7 +5,7 @@ import type { Waits } from "./waits.ts";
 export function withAbortableRequests(runtime: ClientRuntime, waits: Waits): ClientRuntime {
   const { network } = runtime;
   const fetch = async (request: Request, options?: FetchOptions): Promise<Response> => {
-    // Use one controller per request. Node warns if many listeners share a signal, and `AbortSignal.any` leaks in Node 20.
+    // Use one controller per request. Node warns if many listeners share a signal, and `AbortSignal.any` keeps each listener.
     const controller = new AbortController();
     const aborted = deferred<never>();
     const abort = (): void => {

@@ -13,7 +13,7 @@ export function requestAborted(route: string): NetworkError {
  * Runs an HTTP exchange. Rejects with `ConnectTimeout` after its time limit, or with `Aborted` if the request's signal is
  * aborted, and then aborts the signal of `exchange`.
  *
- * Uses a timer of its own, because Node 20 collects an `AbortSignal.timeout` that only `AbortSignal.any` refers to.
+ * Uses a timer of its own, because `AbortSignal.timeout` does not follow a virtual clock.
  * @param route Names the target in errors.
  */
 export async function limitedRequest(

@@ -11,7 +11,7 @@ const print = `${source}; console.log((heapLeftBytes(0) + require("v8").getHeapS
 const inWorker = (resourceLimits) =>
   `new (require("worker_threads").Worker)(${JSON.stringify(print)}, ${JSON.stringify({ eval: true, resourceLimits })})`;
 
-/** The room for new objects that Node 24 has by default. */
+/** Twice the default room for new objects. */
 const LARGE_YOUNG = "--max-semi-space-size=64";
 
 it.each([

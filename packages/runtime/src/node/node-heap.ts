@@ -1,6 +1,6 @@
 const MB = 2 ** 20;
 
-/** The default sizes of the part of V8's limit that only holds new objects: in Node 20 and 22, and in Node 24. */
+/** The usual range of the part of V8's limit that only holds new objects. V8 chooses it by the machine's memory. */
 const YOUNG_BYTES_MIN = 48 * MB;
 const YOUNG_BYTES_MAX = 192 * MB;
 

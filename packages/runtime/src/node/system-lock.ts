@@ -32,7 +32,7 @@ export async function takeSystemLock(path: string): Promise<Release | undefined>
     releases.push(await listen(`\0${name}`));
     // If the folder is deleted, the descriptor keeps a new folder from getting its inode, and with it this lock.
     releases.push(await keepOpen(path));
-    // Node 20 pads a short name with zeros, and so shares only the long one with later versions. Bun rejects that one.
+    // A server of 0.6.0 on Node 20 pads a short name with zeros, and so sees only the long one. Bun rejects that one.
     releases.push(await listen(`\0${name}`.padEnd(ADDRESS_BYTES, ".")));
     return release;
   } catch (error) {

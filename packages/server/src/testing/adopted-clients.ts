@@ -88,7 +88,7 @@ export function offerAdoption(cluster: TestCluster, urls: readonly string[]): vo
 }
 
 /** Returns the latest open cluster whose handlers serve a URL. */
-export function latestClusterAt(url: string): TestCluster | undefined {
+function latestClusterAt(url: string): TestCluster | undefined {
   return offers.findLast(({ urls }) => urls.includes(url))?.cluster;
 }
 

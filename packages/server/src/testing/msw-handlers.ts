@@ -38,7 +38,7 @@ interface InterceptedClient {
 const INTERNAL_ERROR = 1011;
 
 /** A URL of the application, and the brokers that can serve it. */
-export interface Route {
+interface Route {
   readonly url: string;
   readonly cluster: TestCluster;
   readonly brokerUrls: readonly string[];
@@ -140,7 +140,7 @@ function livingBroker(cluster: TestCluster, urls: readonly string[]): string {
 }
 
 /** Connects to a broker of a route on behalf of a client, which the cluster adopts. */
-export function connectOver({ url, cluster, brokerUrls }: Route, options: ConnectOptions): Promise<Channel> {
+function connectOver({ url, cluster, brokerUrls }: Route, options: ConnectOptions): Promise<Channel> {
   const { runtime } = cluster;
   adopt(options.owner, cluster, url);
   const brokerUrl = livingBroker(cluster, brokerUrls);

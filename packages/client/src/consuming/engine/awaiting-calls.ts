@@ -19,7 +19,7 @@ export function named<F extends () => Promise<void>>(name: string, loop: F): F {
  * others. A handler that awaits `close` would otherwise wait for itself.
  *
  * The names come from the engine's asynchronous stack trace, which costs nothing until it is read. `AsyncLocalStorage`
- * would slow down every promise of a Node 20 process, and cannot tell whether a call is awaited.
+ * is missing in browsers, and cannot tell whether a call is awaited.
  */
 export async function awaitingCalls(): Promise<string> {
   for (let tick = 0; tick < ADOPTION_TICKS; tick++) await undefined;
