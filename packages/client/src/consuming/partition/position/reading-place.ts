@@ -1,9 +1,10 @@
 import type { MessageIdData } from "@pulsewire/protocol";
-import { type ChunkPlace, MessageId } from "../../../messages/message-id.ts";
+import { type ChunkPlace, MessageId, messageIdOf } from "../../../messages/message-id.ts";
 import { compareEntries } from "../entries/places.ts";
 import type { ReceivedMessage } from "../entries/received-message.ts";
 import {
   AT_EARLIEST,
+  isAtMessage,
   isBeforeStart,
   isBehindStart,
   isEarliest,
@@ -102,6 +103,19 @@ export class ReadingPlace {
   /** The last entry that has arrived. */
   get passed(): ChunkPlace | undefined {
     return this.#passed;
+  }
+
+  /**
+   * Moves the start back if the broker begins before it. Otherwise, the start would hide a message among the others:
+   *
+   * 1. The application seeks to an id that the topic has yet to reach, such as one of a topic that has lost its data.
+   * 2. The broker puts the subscription at the end of the topic, and delivers each new entry.
+   * 3. One of them gets the id of the start.
+   */
+  onFirstEntry(entry: ChunkPlace): void {
+    const start = this.#start;
+    if (start?.kind === "id" && isAtMessage(start) && compareEntries(entry, start.id.chunks?.[0] ?? start.id) < 0)
+      this.#start = { ...start, id: messageIdOf(entry, undefined), inclusive: true };
   }
 
   /** Records an entry that has arrived, or that the broker skips. */

@@ -90,8 +90,8 @@ export function isBeforeStart(
   if (start?.kind !== "id") return false;
   const { id, inclusive } = start;
   // Skip messages between the chunks of the start message.
-  if (id.chunks !== undefined && (ledgerId < id.ledgerId || (ledgerId === id.ledgerId && entryId < id.entryId)))
-    return true;
+  if (id.chunks !== undefined && compareEntries({ ledgerId, entryId }, id) < 0)
+    return compareEntries({ ledgerId, entryId }, id.chunks[0] ?? id) >= 0;
   if (id.ledgerId !== ledgerId || id.entryId !== entryId) return false;
   // Treat an id without a batch index as its whole entry.
   if (id.batchIndex < 0 || batchIndex < 0) return !inclusive;
