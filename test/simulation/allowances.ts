@@ -376,6 +376,15 @@ const LIST = {
     because: "A timeout also rejects the messages behind it, so that they can be sent again in order.",
     source: "guides/sending.md#the-send-timeout",
   },
+  droppedPartition: {
+    of: ["clients"],
+    excuses:
+      "A send rejects for a missing partition, if its topic has come back with fewer while the process was frozen.",
+    limitOf: "Pulsar",
+    because:
+      "The client chooses the partition, hears of a deletion only while it runs, and the broker refuses the producer.",
+    source: "guides/sending.md#another-topic-with-the-same-name",
+  },
   shortSendTimeout: {
     of: ["clients"],
     excuses: "A send with a limit of 1 second fails after a lost connection.",

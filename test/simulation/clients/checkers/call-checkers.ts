@@ -3,7 +3,7 @@ import { timeOf } from "../../timeline-lines.ts";
 import { NEVER } from "../../workers/worker-history.ts";
 import type { ApplicationRecord, Call, ClientHistory, Incident, Span } from "../client-history.ts";
 import { FLOOD_LIMIT_BYTES, PROBE_EVERY_MS } from "../client-plan.ts";
-import { type Checker, clustersIn, copiesOf, incidentsIn, nameOf, overlap } from "./evidence.ts";
+import { type Checker, clustersIn, copiesOf, incidentsIn, livesIn, nameOf, overlap } from "./evidence.ts";
 
 /** The time in which a waiting call succeeds after the cluster's return. */
 export const RETURN_MS = 3_000;
@@ -132,12 +132,24 @@ function mayFail(history: ClientHistory, application: ApplicationRecord, call: C
     return true;
   const sinceOpen = incidentsIn(history, application, { fromMs: (opening ?? call).fromMs, untilMs });
   if (!EXHAUSTION.includes(outcome) && sinceOpen.some(({ effect }) => effect === "missing")) return true;
+  if (usesDroppedPartition(history, application, call) && allows("droppedPartition")) return true;
   const together = application.calls.filter((one) => one.untilMs === untilMs);
   const firstMs = Math.min(...together.map((one) => one.fromMs));
   const fromMs = firstMs < call.fromMs && allows("timeoutRejectsLaterSends") ? firstMs : call.fromMs;
   const isShort = limitMs <= RETURN_MS && EXHAUSTION.includes(outcome);
   return obstaclesIn(history, application, { fromMs: fromMs - RETURN_MS, untilMs }, allows).some(({ effect }) =>
     effect === "blip" ? isShort && allows("shortSendTimeout") : effect !== "freeze",
+  );
+}
+
+/** Returns whether a send can have gone to a partition that is gone, because a freeze has hidden the deletion. */
+function usesDroppedPartition(history: ClientHistory, application: ApplicationRecord, call: Call): boolean {
+  if (call.what !== "send" || call.outcome !== "TopicNotFound") return false;
+  const existing = livesIn(history, application, call).map(({ partition }) => partition);
+  return livesIn(history, application, { fromMs: 0, untilMs: call.fromMs }).some(
+    ({ partition, untilMs }) =>
+      !existing.includes(partition) &&
+      runningMs(history, application, { fromMs: untilMs, untilMs: call.fromMs }) <= RETURN_MS,
   );
 }
 
