@@ -37,3 +37,33 @@ describe("a seek to an id that the topic reaches only afterwards", () => {
     expect([namesake.compareTo(id), seen.join("")]).toEqual([0, "bcd"]);
   });
 });
+
+describe("the acknowledgements before a seek", () => {
+  it("do not undo it, and other partitions still send theirs", async () => {
+    await using t = await startTestCluster({ clock: "virtual" });
+    await t.admin.topics.createPartitioned(topic, 2);
+    const consumer = await t.client.subscribe({ topic, subscription: "s", ackReceiptEnabled: true });
+    const messageRouter = (message) => Number(message.key);
+    const producer = await t.client.createProducer({ topic, messageRouter, batchingEnabled: false });
+    const ids = [];
+    for (const text of ["0a", "0b", "0c", "1a"]) ids.push(await producer.send(text, { key: text[0] }));
+    const messages = await Promise.all(ids.map(() => consumer.receive()));
+    const acknowledged = consumer.acknowledge(messages);
+    const acks = t.cluster.faults.commands.delay("ACK", 1);
+    await Promise.all([consumer.seek(ids[1], { inclusive: true }), acknowledged, t.time.advance(1000)]);
+    const { subscriptions } = await t.admin.topics.partitionedStats(topic);
+    const again = [await consumer.receive(), await consumer.receive()].map((message) => message.text());
+    expect([acks.hits, subscriptions.s.msgBacklog, again]).toEqual([1, 2, ["0b", "0c"]]);
+  });
+
+  it("resolve although the consumer keeps the order of keys", async () => {
+    await using t = await startTestCluster({ clock: "virtual" });
+    t.time.pause(true);
+    const consumer = await t.client.subscribe({ topic, subscription: "s", ackReceiptEnabled: true });
+    const acknowledged = [];
+    void consumer.run((message) => void acknowledged.push(consumer.acknowledge(message)), { concurrency: 2 });
+    await Promise.all([t.client.send(topic, "a", { key: "k" }), t.time.advance(20)]);
+    await Promise.all([consumer.seek(MessageId.earliest), t.time.advance(1000)]);
+    expect(await Promise.all(acknowledged)).toEqual([undefined, undefined]);
+  });
+});

@@ -218,6 +218,10 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
    * first message published at or after a time. Once the promise resolves, the application receives no more messages
    * from before the seek.
    *
+   * Unsent acknowledgements of the partitions that move wait for the seek, because they could undo it. If it succeeds,
+   * they are dropped and their promises resolve: the messages before the position count as acknowledged, and the others
+   * are delivered again. If it fails, they are sent.
+   *
    * An id moves only its own partition, except for `MessageId.earliest` and `MessageId.latest`. To move topics or
    * partitions to different positions, pass a function.
    */

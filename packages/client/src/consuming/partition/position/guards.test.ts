@@ -698,3 +698,38 @@ describe("the jumps of an attachment", () => {
     expect([checks.map(({ text }) => text), gaps.length]).toEqual([found, found.length]);
   });
 });
+
+describe("a reader whose seek fails", () => {
+  const refusal = (requestId) => ({
+    type: CommandType.ERROR,
+    body: { requestId, error: ServerError.NotAllowedError, message: "on purpose" },
+  });
+
+  it.each([
+    [1, "", 1],
+    [2, "3:1", 2],
+  ])("gets what has arrived meanwhile in a topic of %i entries", async (entries, seen, subscribes) => {
+    const f = await reading({ ledgers: { 3: 1 } });
+    await f.take();
+    f.broker.on(CommandType.SEEK, ({ requestId }, connection) => {
+      f.topic.change({ ledgers: { 3: entries } });
+      connection.send(refusal(requestId));
+      return true;
+    });
+    expect(await outcome(f.reader.seek(7))).toBe("NotAllowedError");
+    expect([await f.take(1000), f.subscribes().length]).toEqual([seen, subscribes]);
+  });
+
+  it("deletes the subscription that the broker has kept, which lacks its latest acknowledgements", async () => {
+    const f = await reading({ ledgers: { 3: 1 } });
+    await f.take(10);
+    f.broker.on(CommandType.SEEK, ({ requestId }, connection) => {
+      f.topic.interrupt("unload", { ledgers: { 3: 2 } });
+      connection.send(refusal(requestId));
+      return true;
+    });
+    expect(await outcome(f.reader.seek(7))).toBe("NotAllowedError");
+    const seen = await f.take(1000);
+    expect([seen, f.broker.of(CommandType.CLOSE_CONSUMER).length, f.subscribes().length]).toEqual(["3:1", 1, 3]);
+  });
+});

@@ -158,6 +158,11 @@ export class ReaderGuard {
     this.#unloadedAtMs = hasWatched ? this.#scope.context.runtime.clock.now() : Number.NEGATIVE_INFINITY;
   }
 
+  /** The broker keeps the subscription of a seek, at a position that lacks the reader's latest acknowledgements. */
+  onSeekFailed(): void {
+    this.#renews ||= this.#scope.options.isReader && this.#previous?.connection.open === true;
+  }
+
   /** Resolves once no temporary subscription is left. */
   async close(): Promise<void> {
     this.#end();

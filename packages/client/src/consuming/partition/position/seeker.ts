@@ -17,6 +17,8 @@ export interface SeekerParts {
   readonly acks: AckTracker;
   readonly place: ReadingPlace;
   readonly attachment: Attachment;
+  /** Called when a seek fails after the consumer was detached. */
+  onInterrupted(): void;
 }
 
 /** Moves the consumer of one partition to other positions, one seek at a time. */
@@ -26,15 +28,19 @@ export class Seeker {
   readonly #request = new SeekRequest();
   /** Pending until the consumer is attached at its new position. */
   #current: Promise<void> | undefined;
+  /** Whether an entry has arrived during the latest SEEK command. */
+  #hasDropped = false;
 
   constructor(scope: PartitionScope, parts: SeekerParts) {
     this.#scope = scope;
     this.#parts = parts;
   }
 
-  /** Whether a seek is in progress, so that the broker may still send earlier messages. */
-  get underway(): boolean {
-    return this.#request.underway;
+  /** Called for each entry. Returns whether to drop it, because the broker has sent it before a seek in progress. */
+  dropsEntry(): boolean {
+    if (!this.#request.underway) return false;
+    this.#hasDropped = true;
+    return true;
   }
 
   /** Moves the consumer to a position. Resolves once it is attached there. Rejects with a `PulsarError`. */
@@ -82,7 +88,7 @@ export class Seeker {
 
   async #move(position: StartPosition): Promise<void> {
     const start = await this.#lastIfLatest(position);
-    await retrying(this.#scope.context, () => this.#seekOnce(start));
+    await this.#parts.acks.holdDuring(retrying(this.#scope.context, () => this.#seekOnce(start)));
     await this.#parts.attachment.whenAttached();
   }
 
@@ -95,16 +101,18 @@ export class Seeker {
 
   async #seekOnce(position: StartPosition): Promise<void> {
     const { consumer, consumerId } = this.#scope;
-    const { wire, acks, place, attachment } = this.#parts;
+    const { wire, place, attachment } = this.#parts;
     await consumer.whenAttached();
-    acks.flush();
+    this.#hasDropped = false;
     const { detachment, failure } = await this.#request.run(() =>
       wire.request("seeking on", (requestId) => seekCommand(consumerId, requestId, position)),
     );
     if (failure === undefined) {
       place.onSought(position, detachment !== undefined);
       consumer.onMoved(detachment === undefined);
-    }
+    } else if (detachment !== undefined) this.#parts.onInterrupted();
+    // The broker would continue after the dropped entries.
+    else if (this.#hasDropped) void consumer.reattach("the seek has failed");
     if (detachment?.migratedToUrl !== undefined) consumer.onMigrated();
     if (detachment !== undefined) attachment.detached(detachment, true);
     if (failure !== undefined) throw failure;

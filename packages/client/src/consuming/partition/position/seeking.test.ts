@@ -1,7 +1,7 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { MessageId } from "../../../messages/message-id.ts";
-import { start, type WithConsumer } from "../../../testing/consumer-fixture.ts";
+import { acks, start, take, type WithConsumer } from "../../../testing/consumer-fixture.ts";
 import { type Fixture, outcome } from "../../../testing/fixture.ts";
 import type { Consumer } from "../../options/consumer.ts";
 
@@ -117,5 +117,79 @@ describe("a seek", () => {
       ["a", 77, undefined],
       ["c", undefined, 4],
     ]);
+  });
+});
+
+describe("acknowledgements during a seek", () => {
+  /** Starts a seek that gets no response, between the acknowledgements of two messages. */
+  async function startSeeking(options = {}, prepare = (_) => undefined) {
+    const f = await start({ ackReceiptEnabled: true, ...options });
+    const { broker, consumer, clock } = f;
+    for (const entryId of [0, 1]) broker.deliver({ entryId, texts: ["a"] });
+    const [first, second] = await take(consumer, 2);
+    const seeks = [];
+    broker.on(CommandType.SEEK, (command, connection) => seeks.push({ ...command, connection }) > 0);
+    const acknowledged = [outcome(consumer.acknowledge(first))];
+    await prepare(f);
+    const seeking = outcome(consumer.seek(MessageId.earliest));
+    await f.settle();
+    acknowledged.push(outcome(consumer.acknowledge(second)));
+    await clock.advance(1000);
+    /** Responds to the latest SEEK, and returns the results of the seek and of the acknowledgements. */
+    const respond = async (error?) => {
+      const { consumerId, requestId, connection } = seeks.at(-1);
+      if (error === undefined) {
+        connection.send({ type: CommandType.CLOSE_CONSUMER, body: { consumerId, requestId: 0 } });
+        connection.send({ type: CommandType.SUCCESS, body: { requestId } });
+      } else connection.send({ type: CommandType.ERROR, body: { requestId, error, message: "on purpose" } });
+      await clock.advance(1000);
+      return Promise.all([seeking, ...acknowledged]);
+    };
+    return { ...f, respond };
+  }
+
+  const drop = ({ broker, settle }) => {
+    broker.connection.drop();
+    return settle();
+  };
+
+  it.each([
+    ["is connected", undefined],
+    ["has to connect first", drop],
+  ])("resolve and are never sent if the seek succeeds for a consumer that %s", async (_, prepare) => {
+    const f = await startSeeking({}, prepare);
+    expect([await f.respond(), acks(f)]).toEqual([["resolved", "resolved", "resolved"], []]);
+  });
+
+  it("are not sent between two attempts", async () => {
+    const f = await startSeeking();
+    await drop(f);
+    await f.clock.advance(1000);
+    await f.respond();
+    expect([f.broker.of(CommandType.SEEK).length, acks(f)]).toEqual([2, []]);
+  });
+
+  it("are sent if the seek fails", async () => {
+    const f = await startSeeking();
+    expect(acks(f)).toEqual([]);
+    expect(await f.respond(ServerError.NotAllowedError)).toEqual(["NotAllowedError", "resolved", "resolved"]);
+    expect(acks(f)).toEqual([["individual", "0", "1"]]);
+  });
+
+  it.each([
+    [undefined, []],
+    [ServerError.NotAllowedError, [["individual", "0", "1"]]],
+  ])("keep a drain waiting for the response %s", async (error, sent) => {
+    const f = await startSeeking();
+    const closing = f.consumer.close({ drain: true });
+    await f.clock.advance(1000);
+    await f.respond(error);
+    expect([await closing, acks(f)]).toEqual([{ drained: true }, sent]);
+  });
+
+  it("reject if the consumer closes first", async () => {
+    const f = await startSeeking();
+    await Promise.all([f.consumer.close(), f.settle()]);
+    expect([await f.respond(), acks(f)]).toEqual([["AlreadyClosed", "AlreadyClosed", "AlreadyClosed"], []]);
   });
 });
