@@ -7,7 +7,8 @@ import type {
 } from "./authentication.ts";
 import type { Consumer } from "./consumer.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
-import type { LogHandler, LogLevel } from "./log.ts";
+import type { LogHandler } from "./log.ts";
+import type { LogLevel } from "./log-level.js";
 import type { Message } from "./message.ts";
 import type { MessageId } from "./message-id.ts";
 import type { CompressionType } from "./producer-message.ts";

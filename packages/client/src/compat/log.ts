@@ -1,39 +1,6 @@
 import type { Logger } from "@pulsewire/runtime";
+import type { LogLevel } from "./log-level.js";
 import type { OnIgnored } from "./values.ts";
-
-/** Programs use the levels as the official client declares them, and only the type of an enum allows all such uses. */
-declare enum Level {
-  /** Details of normal operation. */
-  DEBUG = 0,
-  /** Expected events, such as reconnections. */
-  INFO = 1,
-  /** Problems that the client retries. */
-  WARN = 2,
-  /** Problems that need attention. */
-  ERROR = 3,
-}
-
-const NAMES = ["DEBUG", "INFO", "WARN", "ERROR"];
-
-/** The levels of log messages. */
-export type LogLevel = Level;
-
-export declare namespace LogLevel {
-  type DEBUG = Level.DEBUG;
-  type INFO = Level.INFO;
-  type WARN = Level.WARN;
-  type ERROR = Level.ERROR;
-}
-
-/** The levels of log messages. `toString` returns the name of a level. */
-export const LogLevel: typeof Level & { toString(level?: number): string } = {
-  ...(NAMES as object),
-  DEBUG: 0,
-  INFO: 1,
-  WARN: 2,
-  ERROR: 3,
-  toString: (level: number = -1) => NAMES[level] ?? "",
-};
 
 /** Receives log messages. `file` is always `pulsewire`, and `line` is always 0. */
 export type LogHandler = (level: LogLevel, file: string, line: number, message: string) => void;

@@ -37,7 +37,8 @@ export type {
 } from "./config.ts";
 export { Consumer } from "./consumer.ts";
 export { CryptoKeyReader, type EncryptionKeyInfo } from "./crypto-key-reader.ts";
-export { type LogHandler, LogLevel } from "./log.ts";
+export type { LogHandler } from "./log.ts";
+export { LogLevel } from "./log-level.js";
 export { type EncryptionContext, type EncryptionKey, Message } from "./message.ts";
 export { MessageId } from "./message-id.ts";
 export { Producer } from "./producer.ts";
