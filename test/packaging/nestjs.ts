@@ -35,8 +35,6 @@ async function main(): Promise<void> {
   const t = await startTestCluster();
   const client = { serviceUrl: t.serviceUrl };
   const words = defineTopic("words", { schema: stringSchema(), key: (word) => word });
-  const useFactory = (database: Database): ServerPulsar =>
-    new ServerPulsar({ client, subscription: "s", circuitBreaker: { probe: () => database.probe() }, deadLetterPolicy: { maxRedeliverCount: 3 } });
   const steps: string[] = [];
 
   @Injectable()
@@ -73,13 +71,12 @@ async function main(): Promise<void> {
   @Module({
     imports: [PulsarModule, ClientsModule.register([{ name: "PULSAR", customClass: ClientPulsar, options: { client } }])],
     controllers: [Handlers],
-    providers: [Database, ...(process.argv[2] === "10" ? [{ provide: ServerPulsar, inject: [Database], useFactory }] : [])],
+    providers: [Database],
   })
   class AppModule {}
 
   const app = await NestFactory.create(AppModule, { logger: false });
-  // Later versions of Nest also find a server that is no provider.
-  const strategy = process.argv[2] === "10" ? app.get(ServerPulsar) : useFactory(app.get(Database));
+  const strategy = new ServerPulsar({ client, subscription: "s", circuitBreaker: { probe: () => app.get(Database).probe() }, deadLetterPolicy: { maxRedeliverCount: 3 } });
   app.useGlobalPipes(new ValidationPipe());
   app.useGlobalFilters(new HttpFilter());
   app.connectMicroservice({ strategy }, { inheritAppConfig: true });
@@ -116,25 +113,30 @@ const CONFIG = {
   },
 };
 
-/** `examples/nestjs` uses Nest 11 for every change. */
+/** `examples/nestjs` uses Nest 12 for every change. */
 export function testNest(): void {
-  it.runIf(runsAll)("peer: the client works in a project with Nest 9", async () => {
-    const folder = newProject();
-    await install([...tarballs(), "@nestjs/common@9", "@nestjs/core@9", "reflect-metadata@0.1", "rxjs"], folder);
-    const program = 'typeof require("@pulsewire/client").PulsarClient';
-    expect(await outputOf(process.execPath, ["-p", program], folder)).toBe("function\n");
-  });
+  it.runIf(runsAll)(
+    "peer: the client works in a project with Nest 10, and the transport names the versions",
+    async () => {
+      const folder = newProject();
+      const nest = ["common", "core", "microservices"].map((name) => `@nestjs/${name}@10`);
+      await install([...tarballs(), ...nest, "reflect-metadata", "rxjs"], folder);
+      const print = (code: string): Promise<string> => outputOf(process.execPath, ["-p", code], folder);
+      expect(await print('typeof require("@pulsewire/client").PulsarClient')).toBe("function\n");
+      const transport =
+        'new (require("@pulsewire/client/nestjs").ServerPulsar)({ client: { serviceUrl: "pulsar://127.0.0.1:1" } })';
+      await expect(print(transport)).rejects.toThrow("use Nest 11.1.4 to 12");
+    },
+  );
 
-  it.runIf(runsAll).each(["10", "11", "12"])("peer: Nest %s, in CommonJS and in an ES module", async (major) => {
+  it.runIf(runsAll).each(["11.1.4", "11", "12"])("peer: Nest %s, in CommonJS and in an ES module", async (version) => {
     const folder = newProject({ "tsconfig.json": JSON.stringify(CONFIG) });
-    const nest = ["common", "core", "microservices", "platform-express"].map((name) => `@nestjs/${name}@${major}`);
+    const nest = ["common", "core", "microservices", "platform-express"].map((name) => `@nestjs/${name}@${version}`);
     await install([...tarballs(), ...nest, "reflect-metadata", "rxjs", "class-validator", "class-transformer"], folder);
     for (const file of ["program.cts", "program.mts"]) writeFileSync(join(folder, file), PROGRAM);
     await outputOf(process.execPath, [join(root, "node_modules", "typescript", "bin", "tsc")], folder);
     for (const file of ["program.cjs", "program.mjs"]) {
-      expect(await outputOf(process.execPath, [file, major], folder)).toContain(
-        "probed,probed,handled,destroyed 1 0\n",
-      );
+      expect(await outputOf(process.execPath, [file], folder)).toContain("probed,probed,handled,destroyed 1 0\n");
     }
   });
 }

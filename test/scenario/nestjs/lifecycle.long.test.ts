@@ -228,12 +228,13 @@ it("refuses to start if Nest lacks the method that it wraps", async () => {
   expect(() => scene.server()).toThrow(/has no RpcExceptionsHandler.handle/);
 });
 
-it("warns if Nest has no registry of servers, and no provider has the server", async () => {
+it("refuses to start if Nest has no registry of servers", async () => {
   const scene = await Scene.start();
-  const module = await scene.compile([]);
-  Object.assign(module.get(ModulesContainer), { getRpcTargetRegistry: undefined });
-  await module.init();
-  expect(scene.log).toEqual([expect.stringContaining("add { provide: ServerPulsar")]);
+  const { prototype } = ModulesContainer;
+  const { getRpcTargetRegistry } = prototype;
+  onTestFinished(() => void Object.assign(prototype, { getRpcTargetRegistry }));
+  Object.assign(prototype, { getRpcTargetRegistry: undefined });
+  expect(() => scene.server()).toThrow(/use Nest 11.1.4 to 12/);
 });
 
 it("drains an event handler that has passed its time limit", async () => {

@@ -1,6 +1,6 @@
 // Keeps Nest's exception filters from hiding the error of a handler.
-import * as common from "@nestjs/common";
-import { type ArgumentsHost, Logger } from "@nestjs/common";
+import { type ArgumentsHost, IntrinsicException, Logger } from "@nestjs/common";
+import { ModulesContainer } from "@nestjs/core";
 import { BaseRpcExceptionFilter } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import { catchError, concatWith, from, mergeMap, type Observable, throwError } from "rxjs";
@@ -20,16 +20,18 @@ let isWrapped = false;
 /** Returns the error for a version of Nest that lacks an internal part which the transport changes. */
 export function unsupportedNest(part: string): InvalidConfigurationError {
   return new InvalidConfigurationError(
-    `this version of Nest has no ${part}, which the Pulsar transport needs; use Nest 10, 11 or 12, or update @pulsewire/client`,
+    `this version of Nest has no ${part}, which the Pulsar transport needs; use Nest 11.1.4 to 12, or update @pulsewire/client`,
   );
 }
 
 /**
  * Wraps the one method through which Nest passes the errors of providers, guards, interceptors, pipes and handlers to
  * the filters. Nest has no public way to see them all. Other transports are not affected. Throws
- * `InvalidConfigurationError` if the method is missing.
+ * `InvalidConfigurationError` if the method is missing, or Nest is too old.
  */
 export function keepHandlerErrors(): void {
+  // The range of the peers has no lower limit, so npm also installs the client beside a Nest before 11.1.4.
+  if (ModulesContainer.prototype.getRpcTargetRegistry === undefined) throw unsupportedNest("getRpcTargetRegistry");
   const handle = RpcExceptionsHandler?.prototype.handle;
   if (typeof handle !== "function") throw unsupportedNest("RpcExceptionsHandler.handle");
   if (isWrapped) return;
@@ -60,14 +62,13 @@ export function keepHandlerErrors(): void {
 function redirectDefaultLog(): void {
   const { prototype } = BaseRpcExceptionFilter;
   const original = prototype.catch;
-  // From version 11 on, Nest does not log errors of this class.
-  const unlogged: unknown = Reflect.get(common, "IntrinsicException");
   prototype.catch = function (this: BaseRpcExceptionFilter, ...args): Observable<unknown> {
     const call: unknown = args[1]?.getArgByIndex?.(1);
     if (!(call instanceof CallContext) || this.handleUnknownError !== prototype.handleUnknownError)
       return original.apply(this, args);
     const value = (error: unknown, status: string): Observable<never> => {
-      if (!(typeof unlogged === "function" && error instanceof unlogged)) call.logFailure?.(error);
+      // Nest does not log errors of this class.
+      if (!(error instanceof IntrinsicException)) call.logFailure?.(error);
       return throwError(() => ({ status, message: HIDDEN_ERROR }));
     };
     return original.apply(Object.create(this, { handleUnknownError: { value } }), args);

@@ -173,9 +173,8 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
     });
   }
 
-  /** Runs a handler between the hooks that instrumentation can set from Nest 11 on. */
+  /** Runs a handler between the hooks that instrumentation can set. */
   #withHooks(context: PulsarContext, work: () => Promise<void>): Promise<void> {
-    if (this.onProcessingStartHook === undefined) return work();
     return new Promise((resolve, reject) => {
       const done = (): Promise<void> =>
         work()
