@@ -212,8 +212,8 @@ module.exports = {
       name: "no-unresolvable",
       severity: "error",
       from: {},
-      // Only `npm run suites -- mutants` installs Stryker.
-      to: { couldNotResolve: true, pathNot: "^@stryker-mutator/" },
+      // Only `npm run suites -- mutants` installs Stryker, and msw exports its module for browsers to no program for Node.
+      to: { couldNotResolve: true, pathNot: "^(@stryker-mutator/|msw/browser$)" },
     },
     {
       name: "no-undeclared-dependency",
@@ -225,7 +225,7 @@ module.exports = {
       // Peer dependencies are declared too, although they are installed only for the tests. The named libraries are bundled.
       to: {
         pathNot:
-          "node_modules/(@bufbuild/protobuf|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|commander|cross-spawn)/",
+          "node_modules/(@bufbuild/protobuf|hono|jose|apache-md5|unix-crypt-td-js|node-forge|js-yaml|commander|cross-spawn)/",
         dependencyTypes: ["npm-no-pkg", "npm-unknown", "npm-dev"],
         dependencyTypesNot: ["npm-peer", "npm-optional"],
       },

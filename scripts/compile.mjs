@@ -8,7 +8,9 @@ const OUTPUT = {
   outdir: "dist",
   format: "esm",
   platform: "node",
-  target: "node20",
+  target: "node26",
+  // WebKit cannot parse `using`, and not every bundler can. JSON files become modules, which take no attributes.
+  supported: { using: false, "import-attributes": false },
   // Libraries in CommonJS become ES modules, which have no `__dirname`.
   define: { __dirname: "import.meta.dirname" },
   legalComments: "none",

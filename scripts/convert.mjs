@@ -27,7 +27,7 @@ export async function convert({ fileName, code, map, imports, exports = [] }, { 
     bundle: true,
     format: "cjs",
     platform: "node",
-    target: "node20",
+    target: "node26",
     supported: { "dynamic-import": false },
     define: { "import.meta": "importMeta" },
     banner: { js: intro(name, code.includes("import.meta")) },

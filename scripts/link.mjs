@@ -12,8 +12,7 @@ function analyse(entries, modules) {
     name: "compiled",
     resolveId(specifier, importer) {
       const id = importer === undefined ? resolve(specifier) : modules.get(importer).imports.get(specifier);
-      // Our CommonJS sources are copied next to the chunks.
-      return id ?? { id: specifier.startsWith(".") ? `./${basename(specifier)}` : specifier, external: true };
+      return id ?? { id: specifier, external: true };
     },
     load(id) {
       const { code, map, isCommonJs } = modules.get(id);
@@ -25,7 +24,6 @@ function analyse(entries, modules) {
     input: entries,
     plugins: [compiled],
     cache: false,
-    makeAbsoluteExternalsRelative: false,
     treeshake: { moduleSideEffects: false },
     onwarn({ code, message }) {
       if (!HARMLESS.includes(code)) throw new Error(message);

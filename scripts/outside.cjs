@@ -25,11 +25,11 @@ const requireAt = (path) => process.getBuiltinModule("node:module").createRequir
 /**
  * Runs `require` for a module of Node or a library. In a bundle, two settings are needed while the module loads:
  * - In an ES module, esbuild loads the modules of Node with a global `require`, and fails without one.
- * - Vite replaces `bufferutil` by an empty object if it is missing, which `ws` would then call.
+ * - Vite replaces `bufferutil` by an empty object if it is missing, which `ws` would call in Bun and Deno.
  */
 function load(requiring) {
   if (!isBundled) return requiring();
-  const lacksRequire = globalThis.require === undefined && process.getBuiltinModule !== undefined;
+  const lacksRequire = globalThis.require === undefined;
   const lacksSetting = process.env.WS_NO_BUFFER_UTIL === undefined;
   if (lacksRequire) globalThis.require = requireAt(file());
   if (lacksSetting) process.env.WS_NO_BUFFER_UTIL = "1";
@@ -103,31 +103,21 @@ function replaceable({ default: _, ...exported }) {
   return Object.defineProperties(exported, { __esModule: { value: true }, default: { value: exported } });
 }
 
-/** What the packages and their libraries use, and the sandboxes of Jest leave out, by the global object that has it. */
-const NEEDED = {
-  globalThis: ["TextDecoder", "TextEncoder", "Request", "Response", "ReadableStream"],
-  Symbol: ["dispose", "asyncDispose"],
-};
+/** The globals that the packages and their libraries use, and the sandboxes of Jest leave out. */
+const NEEDED = ["TextDecoder", "TextEncoder", "Request", "Response", "ReadableStream"];
 
 /** Adds what is missing in the sandbox of a test runner. Has no effect in other programs. */
 function completeSandbox() {
   if (isBundled) return;
-  for (const [owner, names] of Object.entries(NEEDED)) {
-    for (const name of names.filter((needed) => !(needed in globalThis[owner]))) {
-      // Node's modules run outside the sandbox.
-      globalThis[owner][name] = process.getBuiltinModule("node:vm").runInThisContext(owner)[name];
-    }
+  for (const name of NEEDED.filter((needed) => !(needed in globalThis))) {
+    // Node's modules run outside the sandbox.
+    globalThis[name] = process.getBuiltinModule("node:vm").runInThisContext(name);
   }
-  // jsdom 20 has older versions of these classes.
-  URL.canParse ??= process.getBuiltinModule("node:url").URL.canParse;
-  AbortSignal.prototype.throwIfAborted ??= function () {
-    if (this.aborted) throw this.reason;
-  };
   if ("document" in globalThis && rejectsSignals())
     globalThis.Request = new Proxy(Request, { construct: withNodeSignal });
 }
 
-/** Returns whether `Request` rejects the global `AbortSignal`, as that of Node 24 rejects that of jsdom. */
+/** Returns whether `Request` rejects the global `AbortSignal`, as that of Node rejects that of jsdom. */
 function rejectsSignals() {
   try {
     new Request("http://localhost", { signal: new AbortController().signal });

@@ -2,9 +2,8 @@
 //   node ../../scripts/package.mjs   from a package's folder
 //
 // Node runs the CommonJS modules, whether a program uses `import` or `require`: the ES modules only export the same
-// objects again. A class therefore exists once in a process, and the package loads in half the time. Bundlers for
-// browsers use the ES modules in `dist/browser`. Private packages, and the dependencies that are not listed in
-// package.json, are bundled.
+// objects again. A class therefore exists once in a process, and Jest needs no flag. Bundlers for browsers use the ES
+// modules in `dist/browser`. Private packages, and the dependencies that are not listed in package.json, are bundled.
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { bundle, compile } from "./compile.mjs";
@@ -31,6 +30,8 @@ const alias = Object.fromEntries(
     .map(([entry, { source }]) => [`@pulsewire/client${entry.slice(1)}`, join(folderOf("client"), source)]),
 );
 const nameOf = (file) => basename(file).replace(/\.\w+$/, "");
+/** The names of the chunks for the bundled libraries that a file `*-libraries.cjs` loads on first use. */
+const lazyChunks = new Map(settings.lazyLibraries?.map((name) => [name, `library-${name.replaceAll(/\W/g, "")}`]));
 
 /** The source files of the entries for Node and for browsers, by the names of their output files. */
 function entries() {
@@ -85,6 +86,7 @@ function outro(chunk) {
 
 /** Returns the call with which a chunk loads a module from outside the package, also in the bundle of an application. */
 function loading(chunk, name) {
+  if (lazyChunks.has(name)) return `require("./${lazyChunks.get(name)}.cjs")`;
   const call = (method, ...rest) => `require("./outside.cjs").${method}(${rest.join(", ")})`;
   const requiring = `() => require("${name}")`;
   if (name === "ws") return call("loadWs", requiring);
@@ -192,7 +194,8 @@ async function buildLinked() {
 async function buildBundled() {
   const plugins = [...forNode.plugins];
   if (settings.fewNodeChunks) plugins.push(fewChunks(folder, node.index, settings.fewNodeChunks.except));
-  const built = await bundle({ ...forNode, entryPoints: { ...node, ...programs }, plugins });
+  const libraries = Object.fromEntries([...lazyChunks].map(([library, chunk]) => [chunk, library]));
+  const built = await bundle({ ...forNode, entryPoints: { ...node, ...programs, ...libraries }, plugins });
   writeCommonJs(await Promise.all(built.files.map((file) => convert(file, hooks))));
   const forPages = [pageStubs(settings.pageStubs ?? []), importedLibraries, portableBytes];
   const pages = await bundle({ alias, external, entryPoints: browser, plugins: forPages });

@@ -164,10 +164,13 @@ export function separateCommonJs(files) {
 export const importedLibraries = {
   name: "imported-libraries",
   setup(setup) {
-    setup.onResolve({ filter: /^[^.]/ }, ({ path, importer }) =>
-      importer.endsWith("-libraries.cjs") ? { path, namespace: "library" } : undefined,
+    setup.onResolve({ filter: /^[^.]/ }, ({ path, importer, resolveDir }) =>
+      importer.endsWith("-libraries.cjs") ? { path, namespace: "library", pluginData: resolveDir } : undefined,
     );
-    setup.onLoad({ filter: /.*/, namespace: "library" }, ({ path }) => ({ contents: `export * from "${path}";` }));
+    setup.onLoad({ filter: /.*/, namespace: "library" }, ({ path, pluginData }) => ({
+      contents: `export * from "${path}";`,
+      resolveDir: pluginData,
+    }));
   },
 };
 

@@ -16,11 +16,8 @@ function fakeBody(pull) {
   );
 }
 
-it.each([
-  ["repeats", (controller) => controller.enqueue(Uint8Array.of(1))],
-  ["stalls", () => undefined],
-])("explains a body that %s while queueMicrotask is fake", async (_, pull) => {
-  fakeBody(pull);
+it("explains a body that stalls while queueMicrotask is fake", async () => {
+  fakeBody(() => undefined);
   expect(await brokenResponses()).toContain('remove "queueMicrotask"');
 });
 

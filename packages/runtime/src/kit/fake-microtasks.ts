@@ -5,7 +5,7 @@ const TURNS_MAX = 100;
 
 /**
  * Returns an explanation if a test framework has replaced a function without which the class `Response` of Node.js never
- * ends a body. Reading a body would then hang or fill the memory. Returns `undefined` if responses work.
+ * ends a body. Reading a body would then hang. Returns `undefined` if responses work.
  */
 export async function brokenResponses(): Promise<string | undefined> {
   // A native `Response` never calls the global function. In Firefox, it would also fail the trial below.
@@ -13,13 +13,13 @@ export async function brokenResponses(): Promise<string | undefined> {
   // Try it, because Jest replaces the function for tests only, and responses still work there.
   const reader = (new Response("x").body as ReadableStream<Uint8Array>).getReader();
   await reader.read();
-  // Node 20 repeats the body, and Node 26 never answers the second read.
+  // Node never answers the second read.
   const second = await Promise.race([reader.read(), passTurns()]);
   if (second?.done) return undefined;
   await reader.cancel();
   return (
     "HTTP does not work in Node.js while queueMicrotask is fake; " +
-    'remove "queueMicrotask" from the option toFake of vi.useFakeTimers(), whose default includes it in early releases of vitest 3.0'
+    'remove "queueMicrotask" from the option toFake of vi.useFakeTimers()'
   );
 }
 
