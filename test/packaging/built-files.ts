@@ -23,6 +23,10 @@ export function testBuiltFiles(): void {
     expect(modulesWith(/use (client|server|cache)|next\/(font|dynamic)/, name)).toEqual([]);
   });
 
+  it.each(["client", "server"])("no module of the %s has `using`, which WebKit cannot parse", (name) => {
+    expect(modulesWith(/^ *(await )?using \w+ = /m, name)).toEqual([]);
+  });
+
   it("the client requires no variable, about which webpack would warn", () => {
     expect(modulesWith(/(?<![\w.]|\.\.\.)(module\.)?require\((?!["'])/, "client")).toEqual([]);
   });

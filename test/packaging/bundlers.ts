@@ -13,9 +13,9 @@ import { fetchPackages, project } from "./kit.ts";
 /** The gzipped KB that a page may download until its first message. */
 const SIZE_LIMITS: readonly [PageName, Bundler, number][] = [
   ["PulsarClient with jsonSchema", "esbuild", 210],
-  ["watch$", "Vite", 114],
-  ["watch$ with jsonSchema", "Vite", 154],
-  ["send$", "Vite", 90],
+  ["watch$", "Vite", 107],
+  ["watch$ with jsonSchema", "Vite", 148],
+  ["send$", "Vite", 86],
 ];
 
 const PAGE = `import { PulsarClient } from "@pulsewire/client";
@@ -66,7 +66,7 @@ async function withEsbuild(name: string): Promise<void> {
 }
 
 async function withWebpack(name: string): Promise<void> {
-  await fetchPackages(["webpack@5", "webpack-cli@6"]);
+  await fetchPackages(["webpack@5", "webpack-cli@8"]);
   writeFileSync(
     join(folder, "webpack.config.mjs"),
     `export default { mode: "production", entry: "./page.js", output: { path: ${JSON.stringify(distOf(name))}, filename: "page.js" }, performance: false, optimization: { minimize: false } };`,

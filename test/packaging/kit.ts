@@ -12,12 +12,12 @@ export const project: string = join(tmpdir(), `pulsewire-pack-${randomUUID()}`);
 /** Optional peer dependencies that the tests use. */
 export const PEERS: readonly string[] = [
   "rxjs@7",
-  "@nestjs/microservices@11",
+  "@nestjs/microservices@12",
   "avsc@5",
   "protobufjs@8",
   "@opentelemetry/api@1",
-  "msw@2",
-  "vitest@4",
+  "msw@3",
+  "vitest@5",
 ];
 
 /** Returns the paths of the packed packages. */

@@ -39,7 +39,7 @@ export function testLazyLoading(): void {
   it("no entry of the client loads another one, which a test may have mocked", () => {
     const dist = join(project, "node_modules", "@pulsewire", "client", "dist");
     const loadsEntry = (file: string): boolean =>
-      /require\(["']\.\/(?!chunk-|outside|node-libraries)/.test(readFileSync(join(dist, file), "utf8"));
+      /require\(["']\.\/(?!chunk-|outside)/.test(readFileSync(join(dist, file), "utf8"));
     expect(readdirSync(dist).filter((file) => file.endsWith(".cjs") && loadsEntry(file))).toEqual([]);
   });
 

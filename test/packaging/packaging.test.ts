@@ -32,7 +32,7 @@ beforeAll(pack);
 afterAll(removeProjects);
 
 describe("installed with scripts disabled", () => {
-  beforeAll(() => installProject([...PEERS, "@types/node@20", "@bufbuild/protobuf@2", "zod@4", "vite"]));
+  beforeAll(() => installProject([...PEERS, "@types/node@26", "@bufbuild/protobuf@2", "zod@4", "vite"]));
   // The compiler blocks this process, on a busy machine for longer than a broker's session lasts by default.
   const settings = { metadataStoreSessionTimeoutMillis: 600_000 };
   const cluster = forSuite(() => startCluster({ http: servePages, settings }));

@@ -1,4 +1,3 @@
-import buffer from "node:buffer";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "vitest";
@@ -7,7 +6,7 @@ import { AZURE_ACCOUNT, startObjectStore } from "../interop/object-stores/server
 import { root } from "../support/bundle.ts";
 import { outputOf } from "../support/process.ts";
 import { runsAll } from "../support/suite-options.ts";
-import { install, newProject, tarballs, tool } from "./kit.ts";
+import { install, newProject, tarballs } from "./kit.ts";
 import { compileIn } from "./types.ts";
 
 const program = (imports: string, body: string, options = "{}"): string => `import assert from "node:assert/strict";
@@ -105,7 +104,8 @@ import { pageRuntime, pulsarHandlers } from "@pulsewire/server/msw";
 import { setupServer } from "msw/node";`,
     `const urls = { webSocketUrl: "ws://127.0.0.1:1/ws/binary", adminUrl: "http://127.0.0.1:1" };
 const server = setupServer(...pulsarHandlers(t, urls));
-server.listen();
+// msw 3 has renamed the option.
+server.listen({ onUnhandledRequest: "error", onUnhandledFrame: "error" });
 const client = new PulsarClient({ serviceUrl: urls.webSocketUrl, runtime: pageRuntime() });
 const consumer = await client.subscribe({ topic: "t", subscription: "s" });
 await (await client.createProducer({ topic: "t" })).send("x");
@@ -147,10 +147,6 @@ virtual.extend({ failOnPitfalls: true }).fails("a pitfall fails the test", async
 /** The peers whose oldest versions are checked for every change. */
 const SAMPLE = ["rxjs", "avsc", "protobufjs", "@opentelemetry/api"];
 
-/** Returns the version of Vite to install. vitest 4.0.0 runs no test with a newer one, whatever the test imports. */
-const viteFor = (specifiers: readonly string[]): string[] =>
-  specifiers.includes("vitest@4.0.0") ? ["vite@7.1.11"] : [];
-
 /** Returns the oldest and the newest version of each major version that the packages accept, by peer. */
 function versionsOfPeers(): Map<string, string[]> {
   const { peerDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
@@ -164,7 +160,8 @@ function versionsOfPeers(): Map<string, string[]> {
   );
 }
 
-async function runProgram(peer: string, node: string, folder: string): Promise<void> {
+async function runProgram(peer: string, folder: string): Promise<void> {
+  const node = process.execPath;
   const file = fileOf(peer);
   if (peer === "vitest") await outputOf(node, ["node_modules/vitest/vitest.mjs", "run", file], folder);
   else if (peer === "@aws-sdk/client-s3") {
@@ -193,27 +190,17 @@ export function testPeers(): void {
   const peers = [...versionsOfPeers()].filter(([name]) => runsAll || SAMPLE.includes(name));
   const files = Object.fromEntries(Object.entries(PROGRAMS).map(([peer, code]) => [fileOf(peer), code]));
   const rounds = runsAll ? Math.max(...peers.map(([, versions]) => versions.length)) : 1;
-  let node24: Promise<string> | undefined;
   for (let round = 0; round < rounds; round++) {
     const specifiers = peers.map(([name, versions]) => `${name}@${versions[round] ?? versions.at(-1)}`);
     let installed: Promise<string> | undefined;
     const create = async (): Promise<string> => {
       const folder = newProject(files);
-      await install([...tarballs(), ...specifiers, ...viteFor(specifiers)], folder);
+      await install([...tarballs(), ...specifiers], folder);
       return folder;
     };
     const prepare = (): Promise<string> => (installed ??= create());
     for (const [name, versions] of peers.filter(([, { length }]) => round < length)) {
-      it(`peer: ${name} ${versions[round]}`, async () => {
-        const folder = await prepare();
-        const { engines } = JSON.parse(readFileSync(join(folder, "node_modules", name, "package.json"), "utf8"));
-        const needsNewerNode = /^\W*2[2-9]/.test(engines?.node ?? "");
-        // avsc before 5.7.8 cannot load without `SlowBuffer`, which Node 26 lacks.
-        const needsOlderNode = `${name}@${versions[round]}` === "avsc@5.7.0" && !("SlowBuffer" in buffer);
-        const usesNode24 = needsNewerNode || needsOlderNode;
-        if (usesNode24) node24 ??= tool("node@24", "node");
-        await runProgram(name, (usesNode24 && (await node24)) || process.execPath, folder);
-      });
+      it(`peer: ${name} ${versions[round]}`, async () => runProgram(name, await prepare()));
     }
     if (!runsAll || (round > 0 && round < rounds - 1)) continue;
     it(`peer: the types compile with ${specifiers.join(" ")}`, async () => {

@@ -81,8 +81,7 @@ export async function pageBytes(folder: string, page: PageName, bundler: Bundler
       await import("./page.js");`,
     );
     await storeMessage(serviceUrl);
-    const flags = "WebSocket" in globalThis ? [] : ["--experimental-websocket", "--no-warnings"];
-    return Number.parseInt(await outputOf(process.execPath, [...flags, "run.js", serviceUrl], root), 10);
+    return Number.parseInt(await outputOf(process.execPath, ["run.js", serviceUrl], root), 10);
   } finally {
     rmSync(root, { recursive: true, force: true });
   }

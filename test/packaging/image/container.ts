@@ -53,7 +53,6 @@ export class Running {
   /** Waits for status 200, and for the body if one is given. */
   answers(url: string, { body, headers = {} }: { body?: string; headers?: Environment } = {}): Promise<void> {
     return this.until(`answer from ${url}`, async () => {
-      // Node 20 never settles a first request whose connection closes at once.
       const response = await fetch(url, { headers, signal: AbortSignal.timeout(2000) });
       return response.status === 200 && (body === undefined || (await response.text()) === body);
     });

@@ -16,7 +16,7 @@ const folder = join(project, "platforms");
 const site = join(folder, "dist");
 
 export async function buildCases(): Promise<void> {
-  const common = { bundle: true, format: "esm", target: "es2022", logLevel: "error" } as const;
+  const common = { bundle: true, format: "esm", supported: { using: false }, logLevel: "error" } as const;
   const entryPoints = ["in-process", "in-workerd", "in-page"].map((name) => join(import.meta.dirname, `${name}.ts`));
   // This step only removes the types. The packages are resolved in the project.
   await build({ ...common, entryPoints, outdir: folder, packages: "external", splitting: true });

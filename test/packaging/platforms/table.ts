@@ -68,10 +68,6 @@ export function testPlatforms(): void {
   it("Firefox", async () => expectColumn("Firefox", await inPage(firefox)));
   it("Node without generated code", async () =>
     expectColumn("Node", await inProcess(process.execPath, "--disallow-code-generation-from-strings")));
-  it.each([
-    ["Node 20", "nodejs=20"],
-    ["the newest Node", "nodejs"],
-  ])("%s", async (_, specifier) =>
-    expectColumn("Node", await inProcess(join(await fromCondaForge(specifier), "node"))),
-  );
+  it("the newest Node", async () =>
+    expectColumn("Node", await inProcess(join(await fromCondaForge("nodejs"), "node"))));
 }

@@ -45,11 +45,11 @@ const SET_UPS: Readonly<Record<`${Environment}.mjs`, string>> = {
 };
 
 const DOMS = [
-  "jsdom@26",
-  "global-jsdom@26",
-  "happy-dom@20",
-  "@happy-dom/global-registrator@20",
-  "@happy-dom/jest-environment@20",
+  "jsdom@31",
+  "global-jsdom@31",
+  "happy-dom@21",
+  "@happy-dom/global-registrator@21",
+  "@happy-dom/jest-environment@21",
 ];
 
 /** Returns a function that installs a project at its first call, and resolves with the folder. */
@@ -65,43 +65,33 @@ function projectWith(...packages: string[]): () => Promise<string> {
 
 /** Between them, these cells have each framework and each environment, and need only one installation. */
 const SAMPLE = [
-  "Jest 29, jsdom, fake timers in each test",
-  "vitest 3.0.0, happy-dom, fake timers before the imports",
+  "Jest 30, jsdom, fake timers in each test",
+  "vitest 5, happy-dom, fake timers before the imports",
   "node:test, node, fake timers",
 ];
 
 export function testRunners(): void {
-  const oldest = projectWith("jest@29", "jest-environment-jsdom@29", "vitest@3.0.0");
-  const newest = projectWith("jest@30", "jest-environment-jsdom@30", "vitest@5", "node@24");
-  const node24 = async (): Promise<string> => join(await newest(), "node_modules", ".bin", "node");
+  const newest = projectWith("jest@30", "jest-environment-jsdom@30", "vitest@5");
   const runners = [
-    { name: "Jest 29", framework: jest, project: oldest },
-    { name: "vitest 3.0.0", framework: vitest, project: oldest },
-    { name: "node:test", framework: nodeTest, project: oldest },
-    { name: "Jest 30 on Node 24", framework: jest, project: newest, node: node24 },
-    { name: "vitest 3.0.0 on Node 24", framework: vitest, project: oldest, node: node24 },
-    { name: "vitest 5 on Node 24", framework: vitest, project: newest, node: node24 },
-    { name: "node:test on Node 24", framework: nodeTest, project: newest, node: node24 },
+    { name: "Jest 30", framework: jest, project: newest },
+    { name: "vitest 4.1.0", framework: vitest, project: projectWith("vitest@4.1.0") },
+    { name: "vitest 5", framework: vitest, project: newest },
+    { name: "node:test", framework: nodeTest, project: newest },
   ];
   const cells = runners.flatMap((runner) =>
     ENVIRONMENTS.flatMap((environment) =>
       TIMERS.map((timers) => ({ ...runner, environment, timers, name: `${runner.name}, ${environment}, ${timers}` })),
     ),
   );
-  for (const { name, framework, project, node, environment, timers } of sampleOf(cells, SAMPLE, (cell) => cell.name)) {
+  for (const { name, framework, project, environment, timers } of sampleOf(cells, SAMPLE, (cell) => cell.name)) {
     it(name, async ({ signal }) => {
       const folder = await project();
       const file = `${name.replaceAll(/\W+/g, "-")}.test.${framework.extension}`;
       writeFileSync(join(folder, file), testFile(framework, environment, timers));
-      const program = (await node?.()) ?? process.execPath;
-      const run = (variables: NodeJS.ProcessEnv = {}): Promise<string> =>
-        outputOf(program, [...framework.args(environment), file], folder, variables, signal);
+      const run = (): Promise<string> =>
+        outputOf(process.execPath, [...framework.args(environment), file], folder, {}, signal);
       if (framework === nodeTest && timers === "fake timers before the imports") {
         await expect(run()).rejects.toThrow("Import it before you call mock.timers.enable()");
-      } else if (name.startsWith("vitest 3.0.0") && timers !== "real timers" && environment !== "happy-dom") {
-        // This release fakes `queueMicrotask` by default. The class `Response` of happy-dom works without it.
-        await expect(run()).rejects.toThrow('remove "queueMicrotask" from the option toFake');
-        await run({ TO_FAKE: "setTimeout,clearTimeout,setInterval,clearInterval,setImmediate,Date" });
       } else await run();
     });
   }

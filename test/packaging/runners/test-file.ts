@@ -13,9 +13,7 @@ export const JEST: Dialect = {
 export const VITEST: Dialect = {
   extension: "mjs",
   head: `import { test, vi } from "vitest";
-const { useRealTimers: restore, advanceTimersByTime: tick } = vi;
-const { TO_FAKE } = process.env;
-const fake = () => vi.useFakeTimers(TO_FAKE && { toFake: TO_FAKE.split(",") });`,
+const { useFakeTimers: fake, useRealTimers: restore, advanceTimersByTime: tick } = vi;`,
 };
 
 export const NODE_TEST: Dialect = {
@@ -130,7 +128,6 @@ check("explore finds a handler that counts a message twice", async () => {
   assert.ok(passes > 0);
 });
 
-// WebSocket comes last. The package ws clears a timer after the test, which breaks the next mock timers of Node 20.
 for (const url of ["serviceUrl", "adminUrl", "webSocketUrl"]) {
   check("the client sends and receives at " + url, async () => {
     // Unlike a test cluster, this one leaves the client its own clock and network.
