@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import { afterAll, it, type RunnerTestCase } from "vitest";
 import { must, run } from "../support/process.ts";
 import { sampleOf } from "../support/suite-options.ts";
@@ -25,7 +24,7 @@ export async function testOfficialClient(program: Program, sample?: readonly str
   const chosen = sample === undefined ? names : sampleOf(names, sample);
   const server = useOurServer();
   /** The last line of each case. */
-  const results = new Map<string, Deferred<string>>(chosen.map((name) => [name, deferred()]));
+  const results = new Map<string, PromiseWithResolvers<string>>(chosen.map((name) => [name, Promise.withResolvers()]));
 
   async function runCases(selected: readonly string[]): Promise<void> {
     const { serviceUrl, adminUrl } = server();

@@ -1,4 +1,4 @@
-import { type Deferred, deferred, type Random } from "@pulsewire/runtime";
+import type { Random } from "@pulsewire/runtime";
 import type { DiskFaults, Simulation } from "@pulsewire/simulator";
 import type { DiskLedgerStorage } from "../../packages/server/src/bookkeeper/bookie/disk/disk-ledger-storage.ts";
 import { DiskUsageMonitor } from "../../packages/server/src/bookkeeper/bookie/disk/disk-usage-monitor.ts";
@@ -17,7 +17,7 @@ export class ClusterDisks {
   readonly #simulation: Simulation;
   readonly #random: Random;
   readonly #disks = new Map<string, BookieDisk>();
-  readonly #running = new Map<string, { storage: DiskLedgerStorage; crashed: Deferred<void> }>();
+  readonly #running = new Map<string, { storage: DiskLedgerStorage; crashed: PromiseWithResolvers<void> }>();
   readonly #calm: Partial<DiskFaults>;
 
   /** @param calm Faults that are always active: the duration of operations, and what a crash removes. */
@@ -36,7 +36,7 @@ export class ClusterDisks {
     const index = this.#random.float() < INDEX_LOST_PROBABILITY ? "lost" : "kept";
     const onHealthChange = (): void => monitor?.update();
     const storage = await disk.open({ clock, index, lostLedgers, onHealthChange });
-    this.#running.set(id, { storage, crashed: deferred() });
+    this.#running.set(id, { storage, crashed: Promise.withResolvers() });
     const damage = this.damage.slice(damagesBefore).filter(({ bookie }) => bookie === id);
     return {
       storage,
@@ -105,20 +105,19 @@ export class ClusterDisks {
   }
 
   #diskOf(id: string): BookieDisk {
-    let disk = this.#disks.get(id);
-    if (disk === undefined) {
-      disk = new BookieDisk({
-        id,
-        simulation: this.#simulation,
-        onDamage: ({ file, fromOffset, toOffset, detail }) => {
-          this.damage.push({ bookie: id, what: `${id}: ${file} ${fromOffset}-${toOffset}: ${detail}` });
-          this.#simulation.trace.note(id, `damage: ${file} ${fromOffset}-${toOffset}: ${detail}`);
-        },
-        onError: this.#noting(id),
-      });
-      this.#disks.set(id, disk);
-    }
-    return disk;
+    return this.#disks.getOrInsertComputed(
+      id,
+      () =>
+        new BookieDisk({
+          id,
+          simulation: this.#simulation,
+          onDamage: ({ file, fromOffset, toOffset, detail }) => {
+            this.damage.push({ bookie: id, what: `${id}: ${file} ${fromOffset}-${toOffset}: ${detail}` });
+            this.#simulation.trace.note(id, `damage: ${file} ${fromOffset}-${toOffset}: ${detail}`);
+          },
+          onError: this.#noting(id),
+        }),
+    );
   }
 
   #noting(id: string): (error: unknown) => void {

@@ -1,5 +1,4 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { deferred } from "./kit/deferred.ts";
 import { createMemoryNetwork } from "./memory/memory-network.ts";
 import { createNodeRuntime } from "./node/index.ts";
 
@@ -9,10 +8,10 @@ describe.each([
 ])("a request %s that has no response yet", (_, createNetwork) => {
   async function pending(signal) {
     const network = createNetwork();
-    const arrived = deferred();
+    const arrived = Promise.withResolvers();
     const fetch = () => {
       arrived.resolve();
-      return deferred().promise;
+      return Promise.withResolvers().promise;
     };
     const listener = await network.listenHttp({ host: "127.0.0.1", port: 0 }, { fetch });
     onTestFinished(() => listener.close());

@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { deferred } from "./kit/deferred.ts";
 import { createMemoryNetwork } from "./memory/memory-network.ts";
 import type { Channel, ChannelSink, HttpHandlers, Listener, Network } from "./network.ts";
 import { createNodeRuntime } from "./node/index.ts";
@@ -38,7 +37,7 @@ describe.each([
     const url = await listen(network, echo);
     const channel = await network.connect({ transport: "websocket", url });
     const received: unknown[] = [];
-    const last = deferred<void>();
+    const last = Promise.withResolvers<void>();
     channel.setSink({
       ...IGNORE,
       onData: (chunk) => received.push([...chunk]),
@@ -56,7 +55,7 @@ describe.each([
   });
 
   it("close a channel if its sink accepts only binary messages", async () => {
-    const closed = deferred<Error | undefined>();
+    const closed = Promise.withResolvers<Error | undefined>();
     const url = await listen(network, (channel) => channel.setSink({ ...IGNORE, onClose: (e) => closed.resolve(e) }));
     const channel = await network.connect({ transport: "websocket", url });
     channel.setSink(IGNORE);

@@ -124,7 +124,7 @@ export function branchesOf(type: AvroType): readonly AvroType[] {
 /** Returns a function that calls `make` only once for each type. Types never change after they are parsed. */
 export function oncePerType<K extends AvroType, T extends object>(make: (type: K) => T): (type: K) => T {
   const made = new WeakMap<K, T>();
-  return (type) => made.get(type) ?? (made.set(type, make(type)).get(type) as T);
+  return (type) => made.getOrInsertComputed(type, make);
 }
 
 const fieldsByName = oncePerType(({ fields }: AvroRecord) => new Map(fields.map((field) => [field.name, field])));

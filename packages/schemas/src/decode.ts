@@ -69,9 +69,9 @@ class Readers {
     if (reader.kind === "union") {
       return converting(converting(this.of(best, writer), this.#notation.wrapper(reader, best)), conversion?.fromRaw);
     }
-    const prepared = this.#prepared.get(reader) ?? new Map<AvroType, Read>();
-    const raw = prepared.get(writer) ?? this.#raw(reader, writer);
-    this.#prepared.set(reader, prepared.set(writer, raw));
+    const raw = this.#prepared
+      .getOrInsert(reader, new Map())
+      .getOrInsertComputed(writer, () => this.#raw(reader, writer));
     return converting(raw, conversion?.fromRaw);
   }
 

@@ -42,8 +42,7 @@ class Writers {
   }
 
   of(type: AvroType): Write {
-    const raw = this.#prepared.get(type) ?? this.#raw(type);
-    this.#prepared.set(type, raw);
+    const raw = this.#prepared.getOrInsertComputed(type, () => this.#raw(type));
     const toRaw = this.#notation.conversion(type)?.toRaw;
     return toRaw === undefined ? raw : (output, value) => raw(output, toRaw(value));
   }
@@ -144,8 +143,7 @@ class Writers {
 
   #missing(field: AvroField): unknown {
     if (field.default === undefined && this.#notation.fillsNull && hasType(field.type, null)) return null;
-    if (!this.#defaults.has(field)) this.#defaults.set(field, defaultIn(this.#notation, field, this.#work));
-    const value = this.#defaults.get(field);
+    const value = this.#defaults.getOrInsertComputed(field, () => defaultIn(this.#notation, field, this.#work));
     return value === undefined ? fail("is missing", field.name) : value;
   }
 

@@ -1,5 +1,4 @@
 // The logical types of Avro's specification, as exact text.
-import { fromHex, toHex } from "@pulsewire/runtime";
 import { type AvroType, hasType, oncePerType } from "./avro-type.ts";
 import {
   DAY_NANOS,
@@ -110,10 +109,10 @@ function uuidAsText(isBinary: boolean): LogicalText {
     kind: "uuid",
     expected: 'a UUID such as "123e4567-e89b-12d3-a456-426614174000"',
     format: (raw) =>
-      isBinary ? toHex(raw as Uint8Array).replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-") : String(raw),
+      isBinary ? (raw as Uint8Array).toHex().replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-") : String(raw),
     parse(text) {
       if (!UUID.test(text)) return undefined;
-      return isBinary ? fromHex(text.replaceAll("-", "")) : text;
+      return isBinary ? Uint8Array.fromHex(text.replaceAll("-", "")) : text;
     },
   };
 }
@@ -126,7 +125,7 @@ function decimalAsText(precision: number, scale: number, size: number | undefine
     format(raw) {
       const bytes = raw as Uint8Array;
       if (bytes.length > DIGITS_MAX) return undefined;
-      const unscaled = BigInt.asIntN(8 * bytes.length, BigInt(`0x0${toHex(bytes)}`));
+      const unscaled = BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.toHex()}`));
       const digits = String(unscaled < 0n ? -unscaled : unscaled).padStart(scale + 1, "0");
       return (unscaled < 0n ? "-" : "") + (scale === 0 ? digits : `${digits.slice(0, -scale)}.${digits.slice(-scale)}`);
     },
@@ -138,7 +137,7 @@ function decimalAsText(precision: number, scale: number, size: number | undefine
       const length = size ?? needed;
       if (needed > length) return undefined;
       const bits = BigInt.asUintN(8 * length, unscaled);
-      return fromHex(bits.toString(16).padStart(2 * length, "0"));
+      return Uint8Array.fromHex(bits.toString(16).padStart(2 * length, "0"));
     },
   };
 }

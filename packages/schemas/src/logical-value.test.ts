@@ -1,4 +1,3 @@
-import { fromHex, toHex } from "@pulsewire/runtime";
 import { expect, test } from "vitest";
 import { field, parse, record } from "./definition-fixture.ts";
 import { encodeAvroJson } from "./standard-json.ts";
@@ -13,9 +12,9 @@ const UUID = logical("string", "uuid");
 const BINARY_UUID = { ...logical("fixed", "uuid"), name: "Id", size: 16 };
 const ID = "123e4567-e89b-12d3-a456-426614174000";
 
-const stored = (definition: unknown, json: string): string => toHex(encodeAvroJson(parse(definition), json));
+const stored = (definition: unknown, json: string): string => encodeAvroJson(parse(definition), json).toHex();
 const shown = (definition: unknown, hex: string): string =>
-  JSON.stringify(decodeAvro(parse(definition), fromHex(hex)), (_, part) => jsonForm(part));
+  JSON.stringify(decodeAvro(parse(definition), Uint8Array.fromHex(hex)), (_, part) => jsonForm(part));
 
 test.each([
   ["20", "0407d0"],

@@ -1,4 +1,3 @@
-import { toHex } from "@pulsewire/runtime";
 import { type AvroType, branchName } from "./avro-type.ts";
 import { type LogicalText, timeTypeOf } from "./logical-types.ts";
 
@@ -41,6 +40,6 @@ export function logicalValue(type: AvroType, { kind, format, parse }: LogicalTex
   }
   // Writers check neither the precision of a decimal nor the text of a UUID.
   const isValid = text !== undefined && parse(text) !== undefined;
-  const json = isValid ? text : { raw: typeof raw === "string" ? raw : toHex(raw as Uint8Array) };
+  const json = isValid ? text : { raw: typeof raw === "string" ? raw : (raw as Uint8Array).toHex() };
   return new LogicalValue({ kind, text, json, raw, nanos: undefined, branch });
 }

@@ -1,4 +1,3 @@
-import { fromHex, toHex } from "@pulsewire/runtime";
 import { type AvroField, type AvroType, type AvroUnion, branchName, oncePerType } from "./avro-type.ts";
 import { avroDecoder } from "./decode.ts";
 import { defaultIn } from "./default-value.ts";
@@ -24,7 +23,7 @@ import { AS_IT_IS, fitOf, looksLikeBytes, rawOfMeaning, selectBranch, type View 
 /** Returns the text that stands for a value that JSON lacks. Returns all other values unchanged. */
 export function jsonForm(value: unknown): unknown {
   if (value instanceof LogicalValue) return jsonForm(value.json);
-  if (value instanceof Uint8Array) return toHex(value);
+  if (value instanceof Uint8Array) return value.toHex();
   if (Object.is(value, -0)) return "-0";
   return typeof value === "bigint" || (typeof value === "number" && !Number.isFinite(value)) ? String(value) : value;
 }
@@ -110,7 +109,7 @@ function rawOf({ kind }: AvroType, given: unknown): unknown {
   if (kind === "int" || kind === "float" || kind === "double") return Number(value);
   if (typeof value !== "string") return value;
   if (kind === "long") return BigInt(value);
-  return kind === "bytes" || kind === "fixed" ? fromHex(value) : value;
+  return kind === "bytes" || kind === "fixed" ? Uint8Array.fromHex(value) : value;
 }
 
 function choose(union: AvroUnion, given: unknown): Choice {

@@ -44,11 +44,7 @@ export class SimulatedDisk implements Disk {
 
   async open(path: string): Promise<DiskFile> {
     await this.operate("open", path);
-    let stored = this.#files.get(path);
-    if (stored === undefined) {
-      stored = new StoredFile();
-      this.#files.set(path, stored);
-    }
+    const stored = this.#files.getOrInsertComputed(path, () => new StoredFile());
     return new SimulatedFile(this, path, stored, this.#node);
   }
 

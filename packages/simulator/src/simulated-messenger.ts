@@ -81,12 +81,9 @@ export class SimulatedMessenger implements Messenger {
   }
 
   #link(from: NodeId, to: NodeId): Link {
-    const known = this.#links.get(from)?.get(to);
-    if (known !== undefined) return known;
-    const link = { random: this.#random.fork(`${from}>${to}`), lastDueMs: 0 };
-    const links = this.#links.get(from) ?? new Map<NodeId, Link>();
-    this.#links.set(from, links.set(to, link));
-    return link;
+    return this.#links
+      .getOrInsertComputed(from, () => new Map())
+      .getOrInsertComputed(to, () => ({ random: this.#random.fork(`${from}>${to}`), lastDueMs: 0 }));
   }
 }
 

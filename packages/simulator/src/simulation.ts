@@ -105,12 +105,10 @@ export class Simulation {
 
   /** Returns the disk of a node. The disk survives crashes of the node. */
   diskOf(name: NodeId): SimulatedDisk {
-    let disk = this.#disks.get(name);
-    if (disk === undefined) {
-      disk = new SimulatedDisk(this.#world, this.#world.node(name), this.#options.faults?.disk);
-      this.#disks.set(name, disk);
-    }
-    return disk;
+    return this.#disks.getOrInsertComputed(
+      name,
+      () => new SimulatedDisk(this.#world, this.#world.node(name), this.#options.faults?.disk),
+    );
   }
 
   /**

@@ -22,11 +22,6 @@ export class World {
 
   /** Returns a node. Creates the node when its name is used for the first time. */
   node(name: NodeId): SimulatedNode {
-    let node = this.#nodes.get(name);
-    if (node === undefined) {
-      node = new SimulatedNode(name, this.timeline);
-      this.#nodes.set(name, node);
-    }
-    return node;
+    return this.#nodes.getOrInsertComputed(name, () => new SimulatedNode(name, this.timeline));
   }
 }

@@ -2,7 +2,6 @@
 // growth.ts URL PID topics|subscriptions|consumers|backlog|holes SIZE MESSAGES BURST...
 // Prints a result for each BURST, the number of consecutive messages that go to the same topic.
 import { type Consumer, type Producer, PulsarClient } from "@pulsewire/client";
-import { deferred } from "@pulsewire/runtime";
 import { cpuSeconds } from "../program.ts";
 
 const [url = "", pid, growing = "", sizeText, messagesText, ...bursts] = process.argv.slice(2);
@@ -100,7 +99,7 @@ async function run(producers: readonly Producer[], count: number, burst = 1): Pr
 const { producers, consumers } = await (loads[growing] as () => Promise<Load>)();
 const copies = growing === "subscriptions" ? size : 1;
 let missing = 0;
-let received = deferred<void>();
+let received = Promise.withResolvers<void>();
 const receiving = consumers.map(async (consumer) => {
   for await (const message of consumer) {
     void consumer.acknowledge(message);
@@ -113,7 +112,7 @@ async function measured(deliveries: number, burst: number): Promise<number> {
   const before = cpuSeconds(Number(pid));
   const count = Math.ceil(deliveries / copies);
   missing = count * copies;
-  received = deferred<void>();
+  received = Promise.withResolvers<void>();
   await run(producers, count, burst);
   await received.promise;
   return (cpuSeconds(Number(pid)) - before) / ((count * copies) / 1e6);

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Consumer, Message, MessageId, ProducerMessage } from "@pulsewire/pulsar-client";
-import { deferred } from "@pulsewire/runtime";
 import { TcpRelay } from "../../support/tcp-relay.ts";
 import { fieldsOf, outcome, outcomes, partitionOf, placeOf, type Scene, textOf, textsUntil } from "./scene.ts";
 
@@ -86,7 +85,7 @@ async function backlogOf(s: Scene, consumer: Consumer): Promise<string[]> {
 
 /** Returns the highest number of listeners that ran at once. Each call lasts until the broker has answered twice. */
 async function overlapOf(s: Scene): Promise<number> {
-  const finished = deferred<void>();
+  const finished = Promise.withResolvers<void>();
   let running = 0;
   let most = 0;
   let calls = 0;
@@ -452,7 +451,7 @@ export const PROBES: Readonly<Record<string, Probe>> = {
   "reader of a non-persistent topic": (s) => outcome(() => s.reader({ topic: `non-${s.topic}` })),
   "listener that throws": async (s) => {
     const seen: string[] = [];
-    const marked = deferred<void>();
+    const marked = Promise.withResolvers<void>();
     const listener = (message: Message, consumer: Consumer): Promise<never> | undefined => {
       seen.push(textOf(message));
       if (textOf(message) === "throws") throw new Error("on purpose");
@@ -473,7 +472,7 @@ export const PROBES: Readonly<Record<string, Probe>> = {
     return outcome(() => consumer.receive(10));
   },
   "closing from a listener": async (s) => {
-    const closed = deferred<unknown>();
+    const closed = Promise.withResolvers<unknown>();
     await s.fill("a");
     await s.consumer({
       async listener(message: Message, consumer: Consumer) {

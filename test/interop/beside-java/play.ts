@@ -1,6 +1,5 @@
 import { defineTopic, PulsarClient, stringSchema } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { deferred } from "@pulsewire/runtime";
 import { type RealBroker, startRealBroker } from "../../support/real-broker.ts";
 import { sleep } from "../client/kit.ts";
 import { type App, ourApp } from "./apps.ts";
@@ -48,7 +47,7 @@ export function startBroker(): Promise<RealBroker> {
 
 /** Plays a day with both clients at the same time, so that they meet the same broker and the same noise. */
 export async function play(day: Day, broker: RealBroker, java: App): Promise<{ java: Outcome; ours: Outcome }> {
-  const both = deferred<void>();
+  const both = Promise.withResolvers<void>();
   let restarted: Promise<void> | undefined;
   let waiting = 0;
   const restart = (): Promise<void> => {

@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fixedKeys, type ProducerOptions, PulsarClient } from "@pulsewire/client";
-import { deferred } from "@pulsewire/runtime";
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { run, type ServerAddress } from "../../support/process.ts";
 import { selectedBeside } from "../official-client.ts";
@@ -115,7 +114,7 @@ function testMirror<W extends { name: string }>(server: () => ServerAddress, kin
     const topic = `exchange-${language}-${kind}-${name}-${RUN}`;
     return [topic, `${topic}-back`];
   };
-  const cases = ways.map((way) => ({ way, mirrored: deferred<void>() }));
+  const cases = ways.map((way) => ({ way, mirrored: Promise.withResolvers<void>() }));
   // Failures are reported when the case is awaited.
   for (const { mirrored } of cases) mirrored.promise.catch(() => undefined);
 

@@ -1,7 +1,6 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { deferred } from "@pulsewire/runtime";
 import { v5Libraries } from "../programs.ts";
 import type { Receipts } from "./receipts.ts";
 
@@ -37,8 +36,8 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
     stdio: ["pipe", "pipe", "pipe"],
     env: { ...process.env, PULSAR_URL: serviceUrl },
   });
-  const ready = deferred<void>();
-  const sent = deferred<string[]>();
+  const ready = Promise.withResolvers<void>();
+  const sent = Promise.withResolvers<string[]>();
   const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
   // Failures are reported when the promises are awaited.
   for (const { promise } of [ready, sent]) promise.catch(() => undefined);

@@ -1,7 +1,7 @@
 import Compat from "@pulsewire/client/compat";
 import * as Pulsar from "@pulsewire/pulsar-client";
 import { unwrap } from "@pulsewire/pulsar-client/unwrap";
-import { deferred, pause } from "@pulsewire/runtime";
+import { pause } from "@pulsewire/runtime";
 import { explore, startTestCluster, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 
@@ -227,7 +227,7 @@ describe("listeners", () => {
 
   it("can await the end of their own client", async () => {
     const { client, producer } = await start();
-    const ended = deferred<unknown>();
+    const ended = Promise.withResolvers<unknown>();
     const listener = async (): Promise<void> => {
       await client.getPartitionsForTopic("t");
       ended.resolve(await client.close());

@@ -1,6 +1,5 @@
 import { multiplierRedeliveryBackoff } from "@pulsewire/client";
 import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
-import { deferred } from "@pulsewire/runtime";
 import { concatAll, defer, NEVER, Observable, of, Subject, throwError } from "rxjs";
 import { describe, expect, it } from "vitest";
 import { inTurns } from "../combinations.ts";
@@ -95,7 +94,7 @@ const WAYS = [
 describe.each(WAYS)("%s", (way, run) => {
   it("waits for each promise and observable of an array", async () => {
     await using s = await start();
-    const [promised, observed, nested] = [deferred(), new Subject(), new Subject()];
+    const [promised, observed, nested] = [Promise.withResolvers(), new Subject(), new Subject()];
     void run(s.consumer, () => [7, promised.promise, observed, [null, Promise.resolve([nested])]]);
     for (const finish of [() => observed.complete(), promised.resolve, () => nested.complete()]) {
       expect(await s.backlog()).toBe(1);
@@ -106,7 +105,7 @@ describe.each(WAYS)("%s", (way, run) => {
 
   it("retries a message with a failed part only once its other parts have ended", async () => {
     await using s = await start({ negativeAckRedeliveryDelayMs: 100 });
-    const slow = deferred();
+    const slow = Promise.withResolvers();
     let calls = 0;
     void run(s.consumer, () => (calls++ === 0 ? [slow.promise, failing(), of(1)] : []));
     expect([await s.backlog(), await s.backlog(), calls]).toEqual([1, 1, 1]);

@@ -7,7 +7,6 @@ import {
   type RunBatchesOptions,
   stringSchema,
 } from "@pulsewire/client";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { DEAD, orders, range, startService } from "../service-fixture.ts";
 
@@ -44,7 +43,7 @@ describe("runBatches", () => {
       const single = defineTopic("single", { batchingEnabled: false });
       await Promise.all(range(30).map(() => client.send(single, "x")));
       const consumer = await client.subscribe({ topic: single, subscription: "s", receiverQueueSize });
-      const size = deferred<number>();
+      const size = Promise.withResolvers<number>();
       void consumer.runBatches(({ length }) => size.resolve(length), { maxMessages: 25, maxWaitMs: 3_600_000 });
       expect(await size.promise).toBe(25);
     },
@@ -96,7 +95,7 @@ describe("runBatches", () => {
     const { t, client, place } = await startService();
     const consumer = await client.subscribe(BILLING);
     await place("aaabb");
-    const [release, second] = [deferred<void>(), deferred<void>()];
+    const [release, second] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const seen: number[][] = [];
     const handle = (messages: Message<{ amount: number }>[]): Promise<void> => {
       if (seen.push(amounts(messages)) === 2) second.resolve();
@@ -193,7 +192,7 @@ describe("runBatches", () => {
     const { client, place, backlog, done } = await startService();
     const consumer = await client.subscribe(BILLING);
     await place("abc");
-    const [started, release] = [deferred<void>(), deferred<void>()];
+    const [started, release] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const running = consumer.runBatches(() => Promise.all([started.resolve(), release.promise]), { maxMessages: 2 });
     await started.promise;
     const closing = consumer.close({ drain: true });

@@ -1,5 +1,4 @@
 import { type Consumer, type Message, MessageId } from "@pulsewire/client";
-import { deferred } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { startService } from "../service-fixture.ts";
 
@@ -9,7 +8,7 @@ async function start(kind: "consumer" | "reader") {
   await t.admin.topics.createPartitioned("jobs", 2);
   for (const text of "ab") await done(t.client.send("jobs-partition-0", text));
   t.cluster.faults.commands.delay("SUBSCRIBE", 10_000, { topic: "jobs-partition-1" });
-  const work = deferred<void>();
+  const work = Promise.withResolvers<void>();
   const started: string[] = [];
   const listener = async (message: Message, consumer?: Consumer): Promise<void> => {
     started.push(message.text());

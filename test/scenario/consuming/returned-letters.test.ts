@@ -1,6 +1,5 @@
 import { defineTopic, FinalError, MessageId, stringSchema } from "@pulsewire/client";
 import { avroSchema } from "@pulsewire/client/avro";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
 
@@ -145,7 +144,7 @@ describe("the retry topic of a consumer without retryEnable", () => {
   it("follows the active consumer, and a new standby only finishes its running letter", async () => {
     await using s = await start("jobs:1 jobs-s-DLQ");
     const done = [];
-    const slow = deferred();
+    const slow = Promise.withResolvers();
     const work = async (consumerName) => {
       const consumer = await s.client.subscribe({ ...JOBS, type: "Failover", consumerName });
       void consumer.run(async (message) => {

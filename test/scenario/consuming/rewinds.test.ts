@@ -1,6 +1,5 @@
 import { MessageId } from "@pulsewire/client";
 import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
 import { inTurns } from "../combinations.ts";
@@ -37,7 +36,7 @@ async function start(way, options = {}, slow = "a3", quietMs = 0) {
     client.subscribe({ topic: "jobs", subscription: "s", negativeAckRedeliveryDelayMs: 100, ...options, ...more });
   const consumer = await subscribe({ consumerName: "b" });
   const written = [];
-  const call = deferred();
+  const call = Promise.withResolvers();
   let isSlow = true;
   WAYS[way](consumer, async (message) => {
     if (isSlow && slow.includes(message.text())) await call.promise;

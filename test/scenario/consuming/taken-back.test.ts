@@ -1,5 +1,4 @@
 import { MessageId } from "@pulsewire/client";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
 
@@ -40,7 +39,7 @@ describe("a handler's transaction", () => {
     ["Key_Shared", "an unload"],
   ])("on %s does not commit after %s, and uses no attempt", async (type, loss) => {
     await using s = await start({ type });
-    const first = deferred();
+    const first = Promise.withResolvers();
     const attempts = [];
     const run = (consumer) =>
       consumer.runBatches(

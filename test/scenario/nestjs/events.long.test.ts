@@ -2,7 +2,6 @@ import { UseGuards, UseInterceptors, UsePipes } from "@nestjs/common";
 import { EventPattern, MessagePattern, RpcException, Transport } from "@nestjs/microservices";
 import { defineTopic, FinalError, jsonSchema, MessageId } from "@pulsewire/client";
 import { ClientPulsar, PULSAR_TRANSPORT, PulsarRecord } from "@pulsewire/client/nestjs";
-import { deferred } from "@pulsewire/runtime";
 import { Effect, Exit, Option } from "effect";
 import { concat, EMPTY, from, lastValueFrom, map, NEVER, type Observable, of, throwError } from "rxjs";
 import { describe, expect, it } from "vitest";
@@ -138,8 +137,8 @@ describe.each([
 
 it("acknowledges only after an Observable has completed", async () => {
   const scene = await Scene.start();
-  const started = deferred<void>();
-  const finish = deferred<void>();
+  const started = Promise.withResolvers<void>();
+  const finish = Promise.withResolvers<void>();
   const handler = (): Observable<unknown> => {
     started.resolve();
     return concat(of(1), from(finish.promise));

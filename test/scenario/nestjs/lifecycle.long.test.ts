@@ -10,7 +10,6 @@ import {
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import type { PulsarClient } from "@pulsewire/client";
 import { ClientPulsar, PulsarModule, ServerPulsar } from "@pulsewire/client/nestjs";
-import { deferred } from "@pulsewire/runtime";
 import { lastValueFrom } from "rxjs";
 import { expect, it, onTestFinished } from "vitest";
 import { type Method, Scene } from "./application.ts";
@@ -24,8 +23,8 @@ function moduleOf(metadata: ModuleMetadata): Type {
 it.each(["register", "registerAsync"])("drains before any provider is destroyed, with a client of %s", async (kind) => {
   const scene = await Scene.start();
   const steps: string[] = [];
-  const started = deferred<void>();
-  const finish = deferred<void>();
+  const started = Promise.withResolvers<void>();
+  const finish = Promise.withResolvers<void>();
   const provider = (name: string): ModuleMetadata => ({
     providers: [{ provide: name, useValue: { onModuleDestroy: () => steps.push(name) } }],
   });
@@ -80,10 +79,10 @@ it.each([
 
 it("gives up a handler after drainTimeoutMs, and leaves its event to the next consumer", async () => {
   const scene = await Scene.start();
-  const started = deferred<AbortSignal>();
+  const started = Promise.withResolvers<AbortSignal>();
   const handler = (_: never, context: { getSignal(): AbortSignal }): Promise<void> => {
     started.resolve(context.getSignal());
-    return deferred<void>().promise;
+    return Promise.withResolvers<void>().promise;
   };
   const app = await scene.serve([[EventPattern("t"), handler]], { drainTimeoutMs: 1 });
   await scene.t.client.send("t", "1");
@@ -155,8 +154,8 @@ it("runs each handler between the hooks of instrumentation", async () => {
 
 /** Returns a handler that answers with `name`, and waits for `finish` if its data is "slow". */
 function slowly(name: string): { handler: (data: string) => unknown; started: Promise<void>; finish: () => void } {
-  const started = deferred<void>();
-  const finished = deferred<string>();
+  const started = Promise.withResolvers<void>();
+  const finished = Promise.withResolvers<string>();
   const handler = (data: string): unknown => {
     if (data !== "slow") return name;
     started.resolve();
@@ -240,7 +239,7 @@ it("refuses to start if Nest has no registry of servers", async () => {
 it("drains an event handler that has passed its time limit", async () => {
   const scene = await Scene.start();
   const { handler, finish } = slowly("late");
-  const expired = deferred<void>();
+  const expired = Promise.withResolvers<void>();
   const app = await scene.serve([[EventPattern("t"), handler]], {
     handlerTimeoutMs: 1,
     onError: () => void expired.resolve(),

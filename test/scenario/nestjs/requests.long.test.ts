@@ -1,6 +1,5 @@
 import { EventPattern, MessagePattern, RpcException } from "@nestjs/microservices";
 import { type PulsarContext, PulsarRecord } from "@pulsewire/client/nestjs";
-import { deferred } from "@pulsewire/runtime";
 import { Effect, Exit } from "effect";
 import {
   concat,
@@ -153,11 +152,11 @@ it.each(["options", "an existing client"])("drops a request whose time limit has
 it("ends an endless answer at the time limit, and does not repeat it", async () => {
   const scene = await Scene.start();
   const { t } = scene;
-  const ended = deferred<unknown>();
+  const ended = Promise.withResolvers<unknown>();
   const endless = (_: never, context: PulsarContext): Observable<unknown> =>
     concat(of(1), NEVER).pipe(finalize(() => ended.resolve(context.getSignal().reason)));
   await scene.serve([[MessagePattern("ask"), endless]]);
-  const answered = deferred<unknown>();
+  const answered = Promise.withResolvers<unknown>();
   const outcome = outcomeOf(scene.caller().send("ask", 0).pipe(tap(answered.resolve)));
   await answered.promise;
   await t.time.advance(30_001);
@@ -280,8 +279,8 @@ it("stores requests and events in call order, before and after the first reply",
 
 it("does not repeat a request that its handler has acknowledged when the topic moves", async () => {
   const scene = await Scene.start();
-  const started = deferred<void>();
-  const finish = deferred<void>();
+  const started = Promise.withResolvers<void>();
+  const finish = Promise.withResolvers<void>();
   const handler = async (_: never, context: PulsarContext): Promise<string> => {
     await context.getConsumer().acknowledge(context.getMessage());
     started.resolve();

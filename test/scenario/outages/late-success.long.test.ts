@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { orders, startService } from "../service-fixture.ts";
 
@@ -12,7 +11,7 @@ it("recognizes an outage although a call from before it succeeds among the first
     deadLetterPolicy: { maxRedeliverCount: 1 },
   });
   await place("abcdefg");
-  const commit = deferred();
+  const commit = Promise.withResolvers();
   const stored = [];
   let isDown = true;
   const handle = async ({ value }) => {

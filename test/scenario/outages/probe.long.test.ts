@@ -1,7 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { FinalError, UnavailableError } from "@pulsewire/client";
 import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
-import { deferred } from "@pulsewire/runtime";
 import { merge, NEVER, of, throwError } from "rxjs";
 import { describe, expect, it, vi } from "vitest";
 import { range } from "../service-fixture.ts";
@@ -90,7 +89,7 @@ it("lets failures share only a probe that starts after them, one at a time", asy
   const { t, send, subscribe } = await startTimedJobs();
   const probes = [];
   const probe = () => new Promise((resolve) => probes.push(resolve));
-  const later = deferred();
+  const later = Promise.withResolvers();
   const attempts = [];
   await send(4);
   const handle = async ({ value }, { attempt }) => {

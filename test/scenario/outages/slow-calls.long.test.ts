@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
 import { byKey, startJobs } from "./outage-fixture.ts";
@@ -9,7 +8,7 @@ const sendInRounds = async (send) => {
 
 it.each(["run", "listener", "RxJS"])("a hanging call of %s holds back only its key, and is named", async (way) => {
   const { t, client, send, start, stored, stalls } = await startJobs();
-  const lock = deferred();
+  const lock = Promise.withResolvers();
   await sendInRounds(send);
   await start(way, { receiverQueueSize: 20 }, (n) => n === 0 && lock.promise);
   await t.time.advance(12_000);

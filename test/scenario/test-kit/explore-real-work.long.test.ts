@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Message, MessageId, PulsarClient } from "@pulsewire/client";
 import Pulsar from "@pulsewire/client/compat";
-import { deferred } from "@pulsewire/runtime";
 import { type ExploredTest, explore, type Instance, type TestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { runsAll } from "../../support/suite-options.ts";
@@ -163,7 +162,7 @@ it("holds a slow delivery through a pause of the test", async () => {
 
 describe("a test that ends before the application", () => {
   const ending = (check: () => void) => async (t: TestCluster) => {
-    const [started, ended] = [deferred<void>(), deferred<void>()];
+    const [started, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     void (await t.client.subscribe(ORDERS)).run(async () => {
       started.resolve();
       await ended.promise;

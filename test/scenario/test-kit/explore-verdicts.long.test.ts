@@ -2,7 +2,6 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarClient } from "@pulsewire/client";
-import { deferred } from "@pulsewire/runtime";
 import { explore, startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { failureOf } from "../explore/failure.ts";
@@ -130,7 +129,7 @@ it.each(["its backoff", "its retry"])("does not accuse an application if the tes
   const test = async (t, { launch }) => {
     const stored = new Set();
     let hasFailed = false;
-    const { promise: waited, resolve: giveUp } = deferred<void>();
+    const { promise: waited, resolve: giveUp } = Promise.withResolvers<void>();
     await launch(async ({ client, durable }) => {
       const table = durable({ put: async (key) => void stored.add(key) }, "table");
       void (await client.subscribe(ORDERS)).run(async (message) => {
@@ -186,7 +185,7 @@ it("begins no run after its signal", async () => {
 
 it("blames a loop that a failed call ends", async () => {
   const test = async (t, { launch }) => {
-    const died = deferred<never>();
+    const died = Promise.withResolvers<never>();
     died.promise.catch(() => undefined);
     await launch(async ({ client, durable }) => {
       const consumer = await client.subscribe(ORDERS);

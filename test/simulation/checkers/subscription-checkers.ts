@@ -23,9 +23,7 @@ function groupsOf(history: History): Group[] {
   for (const delivered of history.delivered) {
     const { topic, subscription } = delivered;
     const key = `${topic} ${subscription}`;
-    const group = groups.get(key) ?? { topic, subscription, delivered: [] };
-    groups.set(key, group);
-    group.delivered.push(delivered);
+    groups.getOrInsertComputed(key, () => ({ topic, subscription, delivered: [] })).delivered.push(delivered);
   }
   return [...groups.values()];
 }

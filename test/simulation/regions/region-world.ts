@@ -49,12 +49,10 @@ export class RegionWorld {
 
   link(a: string, b: string): Link {
     const key = [a, b].sort().join(" ");
-    let link = this.#links.get(key);
-    if (link === undefined) {
-      link = new Link(this.simulation.clock, this.#random.fork(`link/${key}`), this.#plan.link);
-      this.#links.set(key, link);
-    }
-    return link;
+    return this.#links.getOrInsertComputed(
+      key,
+      () => new Link(this.simulation.clock, this.#random.fork(`link/${key}`), this.#plan.link),
+    );
   }
 
   /** Creates a client of a region's cluster. */

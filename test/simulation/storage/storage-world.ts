@@ -1,4 +1,4 @@
-import { type Deferred, deferred, type Random } from "@pulsewire/runtime";
+import type { Random } from "@pulsewire/runtime";
 import type { Simulation } from "@pulsewire/simulator";
 import { createBookKeeperClient } from "../../../packages/server/src/bookkeeper/index.ts";
 import { OrphanCollector } from "../../../packages/server/src/bookkeeper/recovery/orphan-collector.ts";
@@ -48,7 +48,7 @@ export class StorageWorld {
   readonly #history: StorageHistory;
   readonly #random: Random;
   readonly #factories = new Map<string, ManagedLedgerFactory>();
-  readonly #crashing = new Map<string, Deferred<never>>();
+  readonly #crashing = new Map<string, PromiseWithResolvers<never>>();
   /** Logs that a node owns or tries to take over. */
   readonly #claims = new Set<string>();
   #tenureNumber = 0;
@@ -179,8 +179,7 @@ export class StorageWorld {
 
   async #open(node: string, factory: ManagedLedgerFactory, log: string): Promise<ManagedLedger> {
     const opening = factory.open(log, this.plan.ledger);
-    const crashing = this.#crashing.get(node) ?? deferred<never>();
-    this.#crashing.set(node, crashing);
+    const crashing = this.#crashing.getOrInsertComputed(node, () => Promise.withResolvers<never>());
     this.#opening++;
     try {
       return await Promise.race([opening, crashing.promise]);

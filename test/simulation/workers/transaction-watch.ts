@@ -49,8 +49,6 @@ export class TransactionWatch {
     txnidLeastBits?: Int64;
   }): TransactionRecord {
     const name = transactionName({ mostSigBits: txnidMostBits, leastSigBits: txnidLeastBits });
-    const record = this.#worker.transactions.get(name) ?? { acks: [], commitMs: NEVER };
-    this.#worker.transactions.set(name, record);
-    return record;
+    return this.#worker.transactions.getOrInsertComputed(name, () => ({ acks: [], commitMs: NEVER }));
   }
 }

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { CommandType, ServerError } from "@pulsewire/protocol";
-import { type ClientRuntime, deferred } from "@pulsewire/runtime";
+import type { ClientRuntime } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { CoreAdmin } from "../admin/core-admin.ts";
 import { FullClient } from "../client.ts";
@@ -373,7 +373,7 @@ describe("OAuth 2.0 authentication", () => {
   });
 
   it("waits only a second for a slow renewal, and uses its token once it arrives", async () => {
-    const slow = deferred<Response>();
+    const slow = Promise.withResolvers<Response>();
     const { runtime, advance, url } = await startIssuer((n) =>
       n === 1 ? Response.json({ access_token: "t1", expires_in: 1000 }) : slow.promise,
     );
@@ -435,7 +435,7 @@ describe("OAuth 2.0 authentication", () => {
 
   it("lets an admin client wait for a token as long as for a request", async () => {
     const { runtime, clock } = memoryRuntime();
-    const token = deferred<string>();
+    const token = Promise.withResolvers<string>();
     const network = { ...runtime.network, fetch: async () => Response.json(["a"]) };
     const options = { serviceUrl: "http://b:8080", authentication: tokenAuthentication(() => token.promise) };
     const listing = new CoreAdmin(options, { ...runtime, network }).clusters.list();

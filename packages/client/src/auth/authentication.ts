@@ -114,8 +114,7 @@ export function bindAuthentication(
 ): BoundAuthentication | undefined {
   if (authentication === undefined) return undefined;
   const { methodName } = authentication;
-  const askers = askersOf.get(authentication) ?? [];
-  askersOf.set(authentication, askers);
+  const askers = askersOf.getOrInsertComputed(authentication, () => []);
   // A closed client refuses requests, but the authentication can have kept its runtime for later clients. The client that
   // now waits for credentials then sends the request, and aborts it when it closes itself.
   const sender = (): ClientRuntime => (waits.ended === undefined ? own : (askers.at(-1) ?? own));

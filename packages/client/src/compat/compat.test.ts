@@ -1,5 +1,4 @@
 import { CommandAckAckType, CommandType } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { FakeBroker } from "../testing/fake-broker.ts";
 import { memoryRuntime } from "../testing/fixture.ts";
@@ -186,7 +185,7 @@ describe("a consumer of the compatible API", () => {
 
   it("waits for a running listener when other code unsubscribes", async () => {
     const { client, broker, settle } = await start();
-    const work = deferred<void>();
+    const work = Promise.withResolvers<void>();
     const consumer = await client.subscribe({ topic, subscription: "s", listener: () => work.promise });
     await settle();
     broker.deliver({ entryId: 0, texts: ["a"] });

@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { memoryRuntime } from "../testing/fixture.ts";
 import { Listeners } from "./listeners.ts";
@@ -8,7 +7,7 @@ import { ProcessHold } from "./process-hold.ts";
 async function start(threads: number | undefined) {
   const { clock } = memoryRuntime();
   const listeners = new Listeners({ clock, logger: () => console, hold: new ProcessHold(undefined), threads });
-  const work = deferred<void>();
+  const work = Promise.withResolvers<void>();
   const called: string[] = [];
   const [, b] = [..."abc"].map((name) => {
     const listening = listeners.add(name);

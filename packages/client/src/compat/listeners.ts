@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, LogLimiter } from "@pulsewire/runtime";
+import { type Clock, LogLimiter } from "@pulsewire/runtime";
 import type { ClientLogger } from "../kit/client-logger.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
@@ -8,7 +8,7 @@ import type { ProcessHold } from "./process-hold.ts";
 /** Stands for a listener thread of the official client, on which listeners take turns. */
 class Lane {
   /** Each is resolved when it gets its turn. */
-  readonly waiting: Set<Deferred<boolean>> = new Set();
+  readonly waiting: Set<PromiseWithResolvers<boolean>> = new Set();
   isBusy = false;
 
   leave(): void {
@@ -77,8 +77,8 @@ export class Listening {
   readonly #assignedLane: Lane;
   #lane: Lane;
   /** Set until the application has received the consumer or reader. */
-  #starting: Deferred<void> | undefined = deferred();
-  #turn: Deferred<boolean> | undefined;
+  #starting: PromiseWithResolvers<void> | undefined = Promise.withResolvers();
+  #turn: PromiseWithResolvers<boolean> | undefined;
   #isStopped = false;
 
   constructor(name: string, parts: ListenersParts, lane: Lane, onStopped: () => void) {
@@ -135,7 +135,7 @@ export class Listening {
   }
 
   async #callInTurn(lane: Lane, listener: ListenerCall): Promise<void> {
-    this.#turn = deferred();
+    this.#turn = Promise.withResolvers();
     lane.waiting.add(this.#turn);
     if (!(await this.#turn.promise)) await this.call(listener);
     else if (this.#isStopped) lane.leave();

@@ -123,8 +123,7 @@ export class ConnectionPool {
    * Connects to a host of a service URL. Starts with the host that was last reachable. Rejects if no host is reachable.
    */
   service(url: ServiceUrl): Promise<ServiceConnection> {
-    const hosts = this.#rotations.get(url) ?? new HostRotation(url.hosts);
-    this.#rotations.set(url, hosts);
+    const hosts = this.#rotations.getOrInsertComputed(url, () => new HostRotation(url.hosts));
     const { clock, service } = this.#options;
     const { tls } = service;
     const connect = async (host: ServiceHost): Promise<ServiceConnection> => {

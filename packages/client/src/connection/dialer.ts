@@ -1,4 +1,4 @@
-import { Backoff, type Clock, type Deferred, deferred, type Random, Timeout } from "@pulsewire/runtime";
+import { Backoff, type Clock, type Random, Timeout } from "@pulsewire/runtime";
 import { type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { hedged } from "./hedged.ts";
 
@@ -29,7 +29,7 @@ export class Dialer {
   /** One controller per attempt, because Node warns of a leak if many listeners share a signal. */
   readonly #attempts = new Set<AbortController>();
   #leading: Promise<unknown> | undefined;
-  #turn: Deferred<void> | undefined;
+  #turn: PromiseWithResolvers<void> | undefined;
   #delayMs = 0;
   #rejections = 0;
   #ended: PulsarError | undefined;
@@ -92,7 +92,7 @@ export class Dialer {
   }
 
   async #awaitTurn(): Promise<void> {
-    const turn = deferred<void>();
+    const turn = Promise.withResolvers<void>();
     this.#turn = turn;
     await new Timeout(this.#clock, this.waitMs, () => undefined, { keepAlive: true }).run(() => turn.promise);
   }

@@ -1,6 +1,6 @@
 import { type ClientCommand, type ExtensionOffer, PROTOCOL_VERSION } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
-import { type Address, deferred, type Network, refreshChallenge, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { type Address, type Network, refreshChallenge, TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { BoundAuthentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, ConnectionError, type PulsarError, toPulsarError } from "../errors/errors.ts";
 import { CLIENT_VERSION, credentialBytes } from "./client-identity.ts";
@@ -76,7 +76,7 @@ async function connect(target: Target, options: OpenOptions, credentials: AuthDa
       owner: options.owner,
       ...(signal === undefined ? {} : { signal }),
     });
-    const ready = deferred<void>();
+    const ready = Promise.withResolvers<void>();
     const remote = remoteText(target);
     const connection = new Connection(channel, remote, options, {
       onConnected: () => ready.resolve(),

@@ -1,10 +1,10 @@
 import type { Command, Int64 } from "@pulsewire/protocol";
-import { type Clock, type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { type Clock, TimeLimit, type Timer } from "@pulsewire/runtime";
 import { type PulsarError, ServerResponseError, TimeoutError } from "../errors/errors.ts";
 
 interface PendingRequest {
   readonly what: string;
-  readonly answer: Deferred<Command>;
+  readonly answer: PromiseWithResolvers<Command>;
   readonly onQueued: (() => void) | undefined;
   timer: Timer | undefined;
 }
@@ -28,7 +28,7 @@ export class RequestRegistry {
 
   /** Registers a request and resolves with its response. Rejects with a `TimeoutError` after `timeoutMs`. */
   add(requestId: Int64, what: string, timeoutMs: number, onQueued?: () => void): Promise<Command> {
-    const answer = deferred<Command>();
+    const answer = Promise.withResolvers<Command>();
     const timer = new TimeLimit(this.#clock, timeoutMs, () => {
       this.#onTimeout();
       this.reject(requestId, new TimeoutError(`${what}: no response within ${timeoutMs} ms`));

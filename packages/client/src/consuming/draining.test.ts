@@ -1,5 +1,4 @@
 import { CommandType, encodeBatch, ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
 import { describe, expect, it, vi } from "vitest";
 import { acks, redelivered, start, type WithConsumer } from "../testing/consumer-fixture.ts";
@@ -166,7 +165,7 @@ describe("consumer.close({ drain: true })", () => {
 
   it("waits for the handlers of run and starts no more messages", async () => {
     const f = await start({ ...SHARED, type: "Key_Shared" });
-    const gate = deferred<void>();
+    const gate = Promise.withResolvers<void>();
     const started: string[] = [];
     const running = f.consumer.run((message) => {
       started.push(message.text());
@@ -281,7 +280,7 @@ describe("consumer.close({ drain: true })", () => {
 
   it("starts nothing for messages outside batches, although the broker would redeliver whole batches", async () => {
     const f = await start({ ...SHARED, type: "Key_Shared", batchIndexAckEnabled: false });
-    const gate = deferred<void>();
+    const gate = Promise.withResolvers<void>();
     const started: string[] = [];
     const running = f.consumer.run(
       async (message) => {
@@ -303,7 +302,7 @@ describe("consumer.close({ drain: true })", () => {
 
   it("starts no message after it has given back an earlier one of its key", async () => {
     const f = await start({ ...SHARED, type: "Key_Shared", batchIndexAckEnabled: false });
-    const gate = deferred<void>();
+    const gate = Promise.withResolvers<void>();
     const calls: string[][] = [];
     const batch = ["b", "c"].map((text) => ({
       metadata: { payloadSize: 1, partitionKey: "k" },
@@ -334,7 +333,7 @@ describe("consumer.close({ drain: true })", () => {
 
   it("lets run stop while several messages of a key wait in a started batch", async () => {
     const f = await start({ ...SHARED, type: "Key_Shared", batchIndexAckEnabled: false });
-    const gate = deferred<void>();
+    const gate = Promise.withResolvers<void>();
     const stop = new AbortController();
     const started: string[] = [];
     const batch = ["a", "b", "c"].map((text) => ({
@@ -360,7 +359,7 @@ describe("consumer.close({ drain: true })", () => {
     const results: unknown[] = [];
     const running = f.consumer.run(async () => {
       await undefined;
-      const closed = deferred<unknown>();
+      const closed = Promise.withResolvers<unknown>();
       void f.consumer.close({ drain: true, timeoutMs: 20_000 }).then((result) => closed.resolve(result));
       results.push(await closed.promise);
     });

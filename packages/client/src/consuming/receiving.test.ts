@@ -1,6 +1,5 @@
 import { inspect } from "node:util";
 import { CommandType } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
@@ -193,7 +192,7 @@ describe("a consumer", () => {
   });
 
   it("lets a running listener acknowledge its message before closing", async () => {
-    const working = deferred<void>();
+    const working = Promise.withResolvers<void>();
     const { broker, client, settle } = await start({
       messageListener: async (message, consumer) => {
         await working.promise;

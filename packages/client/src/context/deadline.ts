@@ -1,4 +1,4 @@
-import { type Clock, deferred, Timeout, type Timer } from "@pulsewire/runtime";
+import { type Clock, Timeout, type Timer } from "@pulsewire/runtime";
 import { CLOSING_MS } from "../connection/connection-pool.ts";
 
 /** Time in ms for which a drain waits for code that may be idle, or that may await this very drain. */
@@ -20,8 +20,8 @@ export class Deadline {
   isPassed = false;
   isExpired = false;
   readonly #clock: Clock;
-  readonly #passed = deferred<void>();
-  readonly #expired = deferred<void>();
+  readonly #passed = Promise.withResolvers<void>();
+  readonly #expired = Promise.withResolvers<void>();
   /** `undefined` once the shutdown has ended. */
   #timers: Timer[] | undefined = [];
   #dueMs = Number.POSITIVE_INFINITY;

@@ -25,8 +25,7 @@ export class Siblings {
 
   static join(all: Map<string, Siblings>, { topic, subscription }: ConnectionSubject): Siblings {
     const key = `${withoutPartition(topic)} ${subscription}`;
-    const siblings = all.get(key) ?? new Siblings(() => all.delete(key));
-    all.set(key, siblings);
+    const siblings = all.getOrInsertComputed(key, () => new Siblings(() => all.delete(key)));
     siblings.#members++;
     return siblings;
   }

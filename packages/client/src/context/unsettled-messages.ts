@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
 import { mayBeStored } from "../errors/not-stored.ts";
 import type { MessageId } from "../messages/message-id.ts";
@@ -14,7 +13,7 @@ export interface MessageGroup {
 /** A call of `flush`, which waits for its own group and the earlier ones. */
 interface Flush {
   readonly group: MessageGroup;
-  readonly done: Deferred<void>;
+  readonly done: PromiseWithResolvers<void>;
   error: unknown;
 }
 
@@ -60,7 +59,7 @@ export class UnsettledMessages {
 
   /** Resolves once the current messages are stored. Otherwise, rejects with their first error once all have ended. */
   whenSettled(): Promise<void> {
-    const done = deferred<void>();
+    const done = Promise.withResolvers<void>();
     this.#flushes.push({ group: this.#group, done, error: undefined });
     this.#group = this.#newGroup();
     this.#endFlushes();

@@ -1,5 +1,4 @@
 import { CommandType, ServerError, TxnAction } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { Message } from "../messages/message.ts";
@@ -257,7 +256,7 @@ describe("a handler with a transaction", () => {
 
   it("commits nothing if a Shared broker has taken its message back", async () => {
     const f = await coordinated({ type: "Shared" });
-    const gate = deferred<void>();
+    const gate = Promise.withResolvers<void>();
     void f.consumer.run(() => gate.promise, { transaction: true });
     await f.settle();
     f.broker.deliver({ entryId: 0, texts: ["a"] });

@@ -1,5 +1,4 @@
 import { CommandType } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { FullClient } from "../client.ts";
 import { MessageId } from "../messages/message-id.ts";
@@ -20,7 +19,7 @@ describe("a listener that is added just before its client drains", () => {
     ],
   ])("gets messages only if it is a reader's, which a running handler can need: %s", async (kind, open) => {
     const f = await startFixture();
-    const work = deferred();
+    const work = Promise.withResolvers();
     await f.client.subscribe({ topic: "t", subscription: "s", messageListener: () => work.promise });
     f.broker.deliver({ entryId: 0, texts: ["a"] });
     await f.settle();
@@ -37,7 +36,11 @@ describe("a listener that is added just before its client drains", () => {
 
 it("a listener that has waited for its predecessor gets no message once the client drains", async () => {
   const f = await startFixture();
-  await f.client.subscribe({ topic: "busy", subscription: "s", messageListener: () => deferred().promise });
+  await f.client.subscribe({
+    topic: "busy",
+    subscription: "s",
+    messageListener: () => Promise.withResolvers().promise,
+  });
   f.broker.deliver({ entryId: 0, texts: ["a"] });
   const earlier = await f.client.subscribe({ topic: "t", subscription: "s" });
   f.broker.on(CommandType.CLOSE_CONSUMER, () => true);

@@ -1,5 +1,5 @@
 import { CommandType, TxnAction } from "@pulsewire/protocol";
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { Deadline } from "../context/deadline.ts";
 import { MessageId } from "../messages/message-id.ts";
@@ -33,7 +33,7 @@ async function closedIn({ clock }, ms, closing) {
 /** Starts a handler that holds one message until `finish` is called. */
 async function withHandler(options?, runOptions?) {
   const f = await start({ type: "Exclusive", acknowledgmentGroupTimeMs: 0, ...options });
-  const { promise, resolve: finish } = deferred();
+  const { promise, resolve: finish } = Promise.withResolvers();
   const signals = [];
   void f.consumer.run((_, { signal }) => signals.push(signal) && promise, runOptions);
   f.broker.deliver({ entryId: 0, texts: ["a"] });
@@ -138,7 +138,7 @@ describe("a client", () => {
 
   it("does not wait for a handler that awaits its close", async () => {
     const f = await start();
-    const closed = deferred();
+    const closed = Promise.withResolvers();
     void f.consumer.run(async () => {
       await undefined;
       closed.resolve(await f.client.close(DRAIN));
@@ -177,7 +177,7 @@ describe("a client", () => {
       const f = await withHandler();
       const producer = await f.client.createProducer({ topic: "out" });
       f.broker.autoReceipts = false;
-      const sent = deferred();
+      const sent = Promise.withResolvers();
       f.signal.addEventListener("abort", () => sent.resolve(outcome(producer.send("last words"))));
       const closing = f.client.close({ drain: true, timeoutMs: 100 });
       await f.clock.advance(200);
@@ -234,7 +234,7 @@ describe("a stream of messages to send", () => {
       { serviceUrl: (await FakeBroker.start(network)).url, operationTimeoutMs: 6000 },
       runtime,
     );
-    const { promise, resolve: pass } = deferred();
+    const { promise, resolve: pass } = Promise.withResolvers();
     const stream = { isHolding: true, isStoring: true, passed: 0, whenPassed: () => promise, ...fields };
     core.context.sends.streams.add(stream);
     return { clock, core, stream, pass };
@@ -574,7 +574,7 @@ describe("a consumer", () => {
   it("that closes without a drain starts no more messages, and does not wait for the handler that closes it", async () => {
     const f = await start();
     const started = [];
-    const closed = deferred();
+    const closed = Promise.withResolvers();
     void f.consumer.run((message) => {
       started.push(message.text());
       void f.consumer.close().then(closed.resolve);

@@ -1,4 +1,4 @@
-import { deferred, TimeLimit } from "@pulsewire/runtime";
+import { TimeLimit } from "@pulsewire/runtime";
 import type { ConsumerShutdown } from "../consuming/consumer-shutdown.ts";
 import type { CloseResult } from "../consuming/options/close-options.ts";
 import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
@@ -42,7 +42,7 @@ export class Shutdown {
   readonly #parts: ShutdownParts;
   readonly #isDrain: boolean;
   readonly #deadline: Deadline;
-  readonly #closed = deferred<CloseResult>();
+  readonly #closed = Promise.withResolvers<CloseResult>();
   readonly #consumers = new Map<SubscriptionConsumer, ConsumerShutdown>();
   /** The value of `PendingSends.failures` at the start. */
   readonly #failures: number;
@@ -163,8 +163,7 @@ export class Shutdown {
   #stop(consumers: readonly SubscriptionConsumer[]): Promise<unknown> | undefined {
     const order = { isDrain: this.#isDrain, deadline: this.#deadline, whenSent: () => this.#whenSent() };
     const working = consumers.flatMap((consumer) => {
-      const shutdown = this.#consumers.get(consumer) ?? consumer.shutDown(order);
-      this.#consumers.set(consumer, shutdown);
+      const shutdown = this.#consumers.getOrInsertComputed(consumer, () => consumer.shutDown(order));
       return shutdown.working ?? [];
     });
     return working.length > 0 ? Promise.allSettled(working) : undefined;

@@ -162,8 +162,7 @@ async function makeKey(options: EntryEncryptorOptions): Promise<CurrentKey> {
 
 async function wrapFor(options: EntryEncryptorOptions, name: string, dataKey: Uint8Array): Promise<EncryptionKeys> {
   const { topic, keyReader, encryption, waits, clock } = options;
-  const store = failuresOfClient.get(waits) ?? new KeyStoreFailures(clock);
-  failuresOfClient.set(waits, store);
+  const store = failuresOfClient.getOrInsertComputed(waits, () => new KeyStoreFailures(clock));
   const id = `${topic} ${name}`;
   try {
     if (keyReader.getPublicKey === undefined) throw new Error("the cryptoKeyReader lacks the method getPublicKey");

@@ -12,8 +12,7 @@ export function notStored<E>(error: E): E | PulsarError {
   if (!(error instanceof PulsarError) || error.notStored) return error;
   // The text for an invalid call already says that the client has refused it, and often ends with code to write.
   const claim = /^(Invalid(Message|Configuration)|SchemaEncoding)$/.test(error.code) ? "" : CLAIM;
-  const copy = claims.get(error) ?? asCopyOf(error, new Error(error.message + claim, error));
-  claims.set(error, copy);
+  const copy = claims.getOrInsertComputed(error, () => asCopyOf(error, new Error(error.message + claim, error)));
   return Object.assign(copy, { notStored: true });
 }
 

@@ -1,4 +1,4 @@
-import { type ClientRuntime, deferred, type Logger, type ManualClock } from "@pulsewire/runtime";
+import type { ClientRuntime, Logger, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { Authentication } from "../auth/authentication.ts";
 import { oauth2Authentication } from "../auth/oauth2-authentication.ts";
@@ -30,7 +30,7 @@ async function start(answer?: (request: Request) => Response | undefined): Promi
   const fetch = async (request: Request): Promise<Response> => {
     const response = answer?.(request);
     if (response === undefined) unanswered.push(request);
-    return response ?? deferred<never>().promise;
+    return response ?? Promise.withResolvers<never>().promise;
   };
   await network.listenHttp({ host: "web", port: 8080 }, { fetch });
   await network.listenHttp({ host: "other", port: 8080 }, { fetch });

@@ -1,4 +1,4 @@
-import { type ClientRuntime, deferred, type FetchOptions, NetworkError } from "@pulsewire/runtime";
+import { type ClientRuntime, type FetchOptions, NetworkError } from "@pulsewire/runtime";
 import type { Waits } from "./waits.ts";
 
 /** Returns a runtime whose HTTP requests are aborted when `waits` ends. They then reject with the code `Aborted`. */
@@ -7,7 +7,7 @@ export function withAbortableRequests(runtime: ClientRuntime, waits: Waits): Cli
   const fetch = async (request: Request, options?: FetchOptions): Promise<Response> => {
     // Use one controller per request. Node warns if many listeners share a signal, and `AbortSignal.any` keeps each listener.
     const controller = new AbortController();
-    const aborted = deferred<never>();
+    const aborted = Promise.withResolvers<never>();
     const abort = (): void => {
       aborted.reject(new NetworkError("Aborted", `the request to ${request.url} was aborted`));
       controller.abort();

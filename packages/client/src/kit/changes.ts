@@ -1,8 +1,6 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
-
 /** Wakes the code that waits for a condition. A change costs nothing while no code waits. */
 export class Changes {
-  #next: Deferred<void> | undefined;
+  #next: PromiseWithResolvers<void> | undefined;
 
   notify(): void {
     if (this.#next === undefined) return;
@@ -12,7 +10,7 @@ export class Changes {
 
   /** Resolves after the next change. */
   next(): Promise<void> {
-    this.#next ??= deferred();
+    this.#next ??= Promise.withResolvers();
     return this.#next.promise;
   }
 

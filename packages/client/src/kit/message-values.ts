@@ -108,8 +108,7 @@ export class MessageValues {
     let node = 0;
     for (const word of value.match(WORD) ?? []) {
       const step = `${node} ${word}`;
-      node = this.#next.get(step) ?? this.#next.size + 1;
-      this.#next.set(step, node);
+      node = this.#next.getOrInsert(step, this.#next.size + 1);
     }
     this.#ends.add(node);
   }

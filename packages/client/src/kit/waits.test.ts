@@ -1,11 +1,10 @@
 import { CommandType } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { tokenAuthentication } from "../auth/authentication.ts";
 import type { CryptoKeyReader } from "../crypto/crypto-key-reader.ts";
 import { isSettled, outcome, startFixture } from "../testing/fixture.ts";
 
-const never = (): Promise<never> => deferred<never>().promise;
+const never = (): Promise<never> => Promise.withResolvers<never>().promise;
 const silentKeys: CryptoKeyReader = { getPublicKey: never };
 
 describe("an unresponsive key reader", () => {
@@ -37,7 +36,7 @@ describe("an unresponsive key reader", () => {
 
 it("closes a client while it loads the code for keys", async () => {
   const { client, clock, runtime } = await startFixture();
-  const loading = deferred<void>();
+  const loading = Promise.withResolvers<void>();
   // The clock must not wait for this code.
   Object.assign(runtime, { load: undefined });
   Object.assign(runtime.codec, { encryption: { ...runtime.codec.encryption, load: () => loading.promise } });

@@ -48,8 +48,9 @@ export class Migrations {
     if (migration === undefined) return undefined;
     const { url, goneMs } = migration;
     if (goneMs !== undefined && this.#clock.monotonicMs() - goneMs < GONE_MS) return url;
-    const test = this.#tests.get(key) ?? this.#test(migration, askOld).finally(() => this.#tests.delete(key));
-    this.#tests.set(key, test);
+    const test = this.#tests.getOrInsertComputed(key, () =>
+      this.#test(migration, askOld).finally(() => this.#tests.delete(key)),
+    );
     // A dial of a silent address takes long, and the old cluster has been found gone before.
     return goneMs === undefined ? test : Promise.race([test, this.#pause().then(() => url)]);
   }

@@ -40,8 +40,11 @@ export class PacedFetch {
 
   async fetch(request: Request, options?: FetchOptions): Promise<Response> {
     const key = new URL(request.url).origin;
-    const origin = this.#origins.get(key) ?? { answeredAt: undefined, requests: 0, probe: undefined };
-    this.#origins.set(key, origin);
+    const origin = this.#origins.getOrInsertComputed(key, () => ({
+      answeredAt: undefined,
+      requests: 0,
+      probe: undefined,
+    }));
     const dialer = this.#pool.dialer(key);
     const send = async (url: string, signal: AbortSignal): Promise<Response> => {
       const { headers, redirect } = request;

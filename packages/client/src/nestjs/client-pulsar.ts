@@ -6,7 +6,7 @@ import {
   type ReadPacket,
   type WritePacket,
 } from "@nestjs/microservices";
-import { deferred, isBytes, randomUuid, TimeLimit, Timeout } from "@pulsewire/runtime";
+import { isBytes, randomUuid, TimeLimit, Timeout } from "@pulsewire/runtime";
 import { lastValueFrom, type Observable } from "rxjs";
 import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, TimeoutError } from "../errors/errors.ts";
 import type { PulsarClient, PulsarError } from "../index.ts";
@@ -220,7 +220,7 @@ export class ClientPulsar extends ClientProxy {
     this.#pending.set(correlationId, { callback, replies: new Map() });
     const data = this.#snapshotOf(packet);
     this.#replies ??= this.#receiveReplies();
-    const ready = deferred<unknown>();
+    const ready = Promise.withResolvers<unknown>();
     // If the reader cannot open, the request fails and ends its turn.
     this.#replies.then(ready.resolve, (err: unknown) => callback({ err }));
     this.#inTurn(packet, ready.promise, () => {

@@ -1,4 +1,4 @@
-import { type ClientObserver, deferred, type LogLimiter } from "@pulsewire/runtime";
+import type { ClientObserver, LogLimiter } from "@pulsewire/runtime";
 import type { ClientLogger, Redaction } from "../kit/client-logger.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
@@ -194,7 +194,7 @@ function handlerFailure({ message, attempt }: Call): string {
 
 /** Reports a call as the processing of each of its messages. */
 async function processingEach(calls: readonly BatchMember[], run: () => unknown): Promise<void> {
-  const done = deferred<unknown>();
+  const done = Promise.withResolvers<unknown>();
   void Promise.allSettled(
     calls.map(({ observer, message }) => observer.processing(message, () => done.promise, undefined)),
   );

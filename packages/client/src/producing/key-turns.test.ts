@@ -1,4 +1,4 @@
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { KeyTurns } from "./key-turns.ts";
 
@@ -9,7 +9,7 @@ const settle = () => new ManualClock().settle();
 function sender() {
   const turns = new KeyTurns();
   return (producer, key = "k", orderingKey = undefined) => {
-    const message = { state: "waiting", receipt: deferred() };
+    const message = { state: "waiting", receipt: Promise.withResolvers() };
     const sending = turns.take([key ?? undefined, orderingKey], producer, async (ready) => {
       if (ready !== undefined) await ready;
       message.state = "sent";

@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { PulsarError } from "../errors/errors.ts";
 import { wireKey } from "../messages/producer-message.ts";
 
@@ -9,7 +8,7 @@ interface Turn {
   readonly producer: object;
   /** Resolves once the turn before has ended, with the error of an outage, if any. */
   readonly start: Promise<PulsarError | undefined> | undefined;
-  readonly end: Deferred<PulsarError | undefined>;
+  readonly end: PromiseWithResolvers<PulsarError | undefined>;
   pending: number;
 }
 
@@ -42,7 +41,9 @@ export class KeyTurns {
     const { text } = wireKey(key);
     const before = this.#latest.get(text);
     const turn: Turn =
-      before?.producer === producer ? before : { producer, start: before?.end.promise, end: deferred(), pending: 0 };
+      before?.producer === producer
+        ? before
+        : { producer, start: before?.end.promise, end: Promise.withResolvers(), pending: 0 };
     this.#latest.set(text, turn);
     turn.pending++;
     const leave = (error?: PulsarError): void => {

@@ -10,7 +10,7 @@ import {
   toBinary,
 } from "@bufbuild/protobuf";
 import { FileDescriptorSetSchema, isWrapperDesc } from "@bufbuild/protobuf/wkt";
-import { isBytes, toBase64 } from "@pulsewire/runtime";
+import { isBytes } from "@pulsewire/runtime";
 import type { SchemaReader } from "../schema/schema.ts";
 import { DEPTH_MAX, type Plain, type ScalarType } from "./message-type.ts";
 import { checkDepth, unknownField } from "./protobuf-value.ts";
@@ -53,7 +53,7 @@ export function generatedDefinition(type: GeneratedMessage<unknown>): ProtobufNa
   add(file);
   const set = create(FileDescriptorSetSchema, { file: [...files.values()] });
   return {
-    fileDescriptorSet: toBase64(toBinary(FileDescriptorSetSchema, set)),
+    fileDescriptorSet: toBinary(FileDescriptorSetSchema, set).toBase64(),
     rootMessageTypeName: typeName,
     rootFileDescriptorName: file.proto.name,
   };

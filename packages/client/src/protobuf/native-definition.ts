@@ -1,7 +1,6 @@
 // protobufjs describes single types well, but its set of files is one that only it can read: the files have no imports
 // and one syntax. This module builds the files anew. It imports only types, because the compat entry loads protobufjs
 // on demand.
-import { toBase64 } from "@pulsewire/runtime";
 import type { Enum, NamespaceBase, ReflectionObject, Service, Type } from "protobufjs";
 import { defaultText } from "./protobuf-defaults.ts";
 import type { ProtobufNativeDefinition } from "./registered-type.ts";
@@ -110,7 +109,7 @@ export function nativeDefinition(
   const set = { file: [...new Set(deepestFirst.map(fileOf))] };
   removeFeatures(set);
   return {
-    fileDescriptorSet: toBase64($type.encode(set).finish()),
+    fileDescriptorSet: $type.encode(set).finish().toBase64(),
     rootMessageTypeName: type.fullName.slice(1),
     rootFileDescriptorName,
   };

@@ -90,11 +90,8 @@ class MessageDecoder {
   #addSingle(field: MessageField, tag: number): void {
     const { name, oneof, type } = field;
     const read = this.#valueReader(field);
-    const members = oneof === undefined ? [] : (this.#oneofs.get(oneof) ?? []);
-    if (oneof !== undefined) {
-      members.push(name);
-      this.#oneofs.set(oneof, members);
-    }
+    const members = oneof === undefined ? [] : this.#oneofs.getOrInsert(oneof, []);
+    if (oneof !== undefined) members.push(name);
     const merges = type instanceof MessageType;
     this.#readers.set(tag, (input, message) => {
       const value = read(input, merges && Object.hasOwn(message, name) ? message[name] : undefined);
@@ -171,12 +168,7 @@ class MessageDecoder {
 
   /** Prepares a decoder on its first use, because a message can contain itself. */
   #decoderOf(type: MessageType): MessageDecoder {
-    let decoder = this.#decoders.get(type);
-    if (decoder === undefined) {
-      decoder = new MessageDecoder(type.sorted, this.#decoders);
-      this.#decoders.set(type, decoder);
-    }
-    return decoder;
+    return this.#decoders.getOrInsertComputed(type, () => new MessageDecoder(type.sorted, this.#decoders));
   }
 }
 

@@ -18,8 +18,7 @@ export function protoText(root: MessageType): string {
     for (const field of type.fields.values()) {
       if (typeof field.type === "object" && !field.type.fullName.startsWith("google.protobuf.")) types.add(field.type);
       const key = hasOneof(field) ? (field.oneof as string) : field.number;
-      if (!members.has(key)) members.set(key, []);
-      members.get(key)?.push(field);
+      members.getOrInsert(key, []).push(field);
     }
     const lines = [...members].flatMap(([key, fields]) =>
       typeof key === "string" ? block(`oneof ${key}`, fields.map(lineOf)) : fields.map(lineOf),

@@ -2,7 +2,6 @@
 // neither passes unchanged, so that the encoder rejects it with its path.
 import { create, type DescMessage, fromJson, toJson } from "@bufbuild/protobuf";
 import { DurationSchema, FieldMaskSchema, TimestampSchema } from "@bufbuild/protobuf/wkt";
-import { toBase64 } from "@pulsewire/runtime";
 import { EnumType, isList, type MessageField, MessageType, type Plain, type ValueType } from "./message-type.ts";
 import { checkDepth, packedAny, packedType } from "./protobuf-value.ts";
 import { kindOf, misfit, NUMBER } from "./scalar-value.ts";
@@ -71,7 +70,7 @@ function mapItems(
 
 /** Returns a plain value with bytes in base64, and timestamps as text. */
 export function readable(type: ValueType, value: unknown): unknown {
-  if (type === "bytes") return toBase64(value as Uint8Array);
+  if (type === "bytes") return (value as Uint8Array).toBase64();
   if (!(type instanceof MessageType) || !isObject(value)) return value;
   if (wellKnownName(type) === "Timestamp") {
     const { seconds, nanos } = value as { seconds: bigint; nanos: number };

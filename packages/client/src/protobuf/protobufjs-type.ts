@@ -37,9 +37,7 @@ export function protobufjsType(main: Type, known: Map<Type | Enum, ValueType> = 
     return isType(found) ? ((known.get(found) as MessageType | undefined) ?? protobufjsType(found, known)) : undefined;
   };
   const modelOf = (type: Type | Enum): ValueType => {
-    const model = known.get(type) ?? declare(type, type.fullName.replace(/^\./, ""));
-    known.set(type, model);
-    return model;
+    return known.getOrInsertComputed(type, () => declare(type, type.fullName.replace(/^\./, "")));
   };
   const declare = (type: Type | Enum, name: string): ValueType => {
     if (!isType(type))

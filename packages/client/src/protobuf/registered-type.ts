@@ -18,7 +18,6 @@ import {
   type FileDescriptorProto,
   FileDescriptorSetSchema,
 } from "@bufbuild/protobuf/wkt";
-import { fromBase64 } from "@pulsewire/runtime";
 import {
   DEPTH_MAX,
   EnumType,
@@ -79,7 +78,7 @@ export function registeredType(definition: string, naming: Naming = "jsonName"):
     throw new TypeError('a PROTOBUF_NATIVE definition must have "fileDescriptorSet" and "rootMessageTypeName"');
   }
   // The set, a file, and the options of a field are messages too.
-  const { file } = fromBinary(FileDescriptorSetSchema, fromBase64(fileDescriptorSet), {
+  const { file } = fromBinary(FileDescriptorSetSchema, Uint8Array.fromBase64(fileDescriptorSet), {
     recursionLimit: DEPTH_MAX + 5,
   });
   const root = new Linker(naming).link(file).get(rootMessageTypeName.replace(/^\./, ""));
@@ -159,9 +158,7 @@ class Linker {
 
   #add(type: MessageType | EnumType): void {
     this.#types.set(type.fullName, type);
-    const namesakes = this.#byShortName.get(shortName(type.fullName)) ?? [];
-    namesakes.push(type);
-    this.#byShortName.set(shortName(type.fullName), namesakes);
+    this.#byShortName.getOrInsertComputed(shortName(type.fullName), () => []).push(type);
   }
 
   /** Searches from the innermost scope outwards, and then everywhere, as protobufjs does. */

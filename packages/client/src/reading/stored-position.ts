@@ -1,7 +1,7 @@
 // The text of `reader.position`: `pw1.<body>.<checksum>`. Applications store it, so later releases must read it.
 // The body is the JSON `[topic, ...partitions]` in base64 for URLs, and the checksum is its Murmur3 hash in base 36.
 import { murmur3Hash } from "@pulsewire/protocol";
-import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
+import { fromAnyBase64 } from "@pulsewire/runtime";
 import {
   isEarliest,
   isLatest,
@@ -37,15 +37,14 @@ export function formatPosition(
 ): string {
   let json = JSON.stringify(topic);
   for (const [index, start] of positions) {
-    let text = known.get(start);
-    if (text === undefined) {
-      text =
-        JSON.stringify(storedStart(start)) + (start.witness ? `,${JSON.stringify(storedWitness(start.witness))}` : "");
-      known.set(start, text);
-    }
+    const text = known.getOrInsertComputed(
+      start,
+      () =>
+        JSON.stringify(storedStart(start)) + (start.witness ? `,${JSON.stringify(storedWitness(start.witness))}` : ""),
+    );
     json += `,[${index},${text}]`;
   }
-  const base64 = toBase64(new TextEncoder().encode(`[${json}]`));
+  const base64 = new TextEncoder().encode(`[${json}]`).toBase64();
   const body = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   return `pw1.${body}.${checksumOf(body)}`;
 }

@@ -1,5 +1,5 @@
 import { parseMetadata } from "@pulsewire/protocol";
-import { type Clock, deferred } from "@pulsewire/runtime";
+import type { Clock } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import { compareEntries } from "../consuming/partition/entries/places.ts";
 import type { EntryPosition } from "../consuming/partition/wire/entry-consumer.ts";
@@ -36,7 +36,7 @@ export class EntryScan<T> {
   #positions: EntryPosition[] = [];
   #digests: T[] = [];
   #round = { permits: 0, messages: 0, entries: 0, bytes: 0 };
-  #arrival = deferred<void>();
+  #arrival = Promise.withResolvers<void>();
   #failure: PulsarError | undefined;
 
   constructor(options: EntryScanOptions<T>) {
@@ -114,7 +114,7 @@ export class EntryScan<T> {
 
   async #arrived(clock: Clock): Promise<void> {
     if (this.#positions.length > 0 || this.#failure !== undefined) return;
-    this.#arrival = deferred();
+    this.#arrival = Promise.withResolvers();
     await within(clock, QUIET_MS, this.#arrival.promise);
   }
 

@@ -3,7 +3,7 @@ import { lastValueFrom, NEVER, retry, Subject, share, take, toArray } from "rxjs
 import { describe, expect, it, vi } from "vitest";
 import type { Message } from "../messages/message.ts";
 import { MessageId } from "../messages/message-id.ts";
-import { acknowledged, consumerOf, deferred, deliver, fixture, open, permits } from "../testing/rxjs-fixture.ts";
+import { acknowledged, consumerOf, deliver, fixture, open, permits } from "../testing/rxjs-fixture.ts";
 import { acknowledging, messages$ } from "./index.ts";
 
 describe("acknowledging()", () => {
@@ -112,7 +112,7 @@ describe("acknowledging()", () => {
 
   it("acknowledges the subscriber's last message, and messages that are being processed when it unsubscribes", async () => {
     const consumer = await consumerOf({ acknowledgmentGroupTimeMs: 0 });
-    const gate = deferred();
+    const gate = Promise.withResolvers<void>();
     const one = messages$(consumer).pipe(
       acknowledging(
         async (m) => {
@@ -221,7 +221,7 @@ describe("acknowledging()", () => {
 
   it("processes one message at a time by default, or as many as configured", async () => {
     const consumer = await consumerOf();
-    const gates = Array.from({ length: 6 }, deferred);
+    const gates = Array.from({ length: 6 }, () => Promise.withResolvers<void>());
     const started: string[] = [];
     messages$(consumer)
       .pipe(
@@ -244,14 +244,14 @@ describe("acknowledging()", () => {
 
   it("keeps the order of each key while processing other keys in parallel", async () => {
     const consumer = await consumerOf();
-    const gates = new Map<string, ReturnType<typeof deferred>>();
+    const gates = new Map<string, PromiseWithResolvers<void>>();
     const started: string[] = [];
     messages$(consumer)
       .pipe(
         acknowledging(
           (m) => {
             started.push(m.text());
-            const gate = deferred();
+            const gate = Promise.withResolvers<void>();
             gates.set(m.text(), gate);
             return gate.promise;
           },
@@ -334,7 +334,7 @@ describe("acknowledging() with order by key", () => {
 
   it("lets a new subscriber wait for a message that the previous one is still processing", async () => {
     const consumer = await consumerOf({ negativeAckRedeliveryDelayMs: 10 });
-    const [gate, started] = [deferred(), [] as string[]];
+    const [gate, started] = [Promise.withResolvers<void>(), [] as string[]];
     const stream = messages$(consumer).pipe(
       acknowledging(async (m) => (started.push(m.text()) === 1 ? gate.promise : undefined), ORDERED),
     );

@@ -1,6 +1,6 @@
 import type { CommandScalableTopicUpdate, TopicName } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
-import { type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { Connection } from "../connection/connection.ts";
 import type { WatchHandler, WatchUpdate } from "../connection/handlers.ts";
 import type { ClientContext } from "../context/client-context.ts";
@@ -47,10 +47,10 @@ export class LayoutWatch implements WatchHandler {
   readonly #options: LayoutWatchOptions;
   readonly #sessionId: number;
   readonly #backoff: RetryTimer;
-  readonly #first: Deferred<TopicLayout> = deferred();
+  readonly #first: PromiseWithResolvers<TopicLayout> = Promise.withResolvers();
   readonly #firstLimit: TimeLimit;
   /** Resolves with true after the next layout, or with false at the end of the watch. */
-  #next: Deferred<boolean> = deferred();
+  #next: PromiseWithResolvers<boolean> = Promise.withResolvers();
   #stopListening: () => void = () => undefined;
   #layout: TopicLayout | undefined;
   /** Layouts with a lower epoch are outdated. -1 while any layout is accepted. */
@@ -136,7 +136,7 @@ export class LayoutWatch implements WatchHandler {
     this.#options.onLayout(layout);
     this.#first.resolve(layout);
     this.#next.resolve(true);
-    this.#next = deferred();
+    this.#next = Promise.withResolvers();
   }
 
   onDetached(): void {

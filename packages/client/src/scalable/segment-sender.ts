@@ -1,4 +1,4 @@
-import { type Deferred, deferred, type TimeLimit } from "@pulsewire/runtime";
+import type { TimeLimit } from "@pulsewire/runtime";
 import type { ClientContext } from "../context/client-context.ts";
 import { type PulsarError, type PulsarErrorCode, TimeoutError, toPulsarError } from "../errors/errors.ts";
 import { mayBeStored, notStored } from "../errors/not-stored.ts";
@@ -28,7 +28,7 @@ interface HeldMessage {
   /** The number of the message among those of the segment. */
   readonly order: number;
   readonly message: ProducerMessage;
-  readonly id: Deferred<MessageId>;
+  readonly id: PromiseWithResolvers<MessageId>;
   /** The start of the message's time limit. */
   readonly sinceMs: number;
 }
@@ -226,7 +226,7 @@ export class SegmentSender {
   }
 
   #hold(order: number, message: ProducerMessage, waitedMs: number): Promise<MessageId> {
-    const id = deferred<MessageId>();
+    const id = Promise.withResolvers<MessageId>();
     this.#held.push({ order, message, id, sinceMs: this.#limit.add(waitedMs) });
     return id.promise;
   }

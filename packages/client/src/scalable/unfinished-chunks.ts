@@ -1,5 +1,4 @@
 import { type Decoded, isBatchSize, type MessageMetadata, parseMetadata } from "@pulsewire/protocol";
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import { chunkRole, isChunk } from "../consuming/partition/chunks/chunk-role.ts";
 import type { EntryConsumer } from "../consuming/partition/wire/entry-consumer.ts";
 import type { SegmentEnd } from "../consuming/partition/wire/partition-scope.ts";
@@ -50,7 +49,7 @@ class ChunkReading {
   #permitsUsed = 0;
   #isAtEnd = false;
   #error: PulsarError | undefined;
-  #changed: Deferred<void> = deferred();
+  #changed: PromiseWithResolvers<void> = Promise.withResolvers();
 
   onEntry(place: ChunkPlace, entry: Uint8Array): void {
     this.#received.push(place);
@@ -84,7 +83,7 @@ class ChunkReading {
     while (!this.#isAtEnd) {
       if (this.#error !== undefined) throw this.#error;
       if (this.#received.length === 0) {
-        this.#changed = deferred();
+        this.#changed = Promise.withResolvers();
         const isQuiet = await context.waits.bounded(this.#changed.promise, QUIET_MS_MAX, late).then(
           () => false,
           () => true,

@@ -29,7 +29,7 @@ const COLUMNS: Column<BookieRow>[] = [
 function bookiesOnDisk(metrics: string): BookieRow[] {
   const bookies = new Map<string, Map<string, number>>();
   for (const [, name = "", bookie = "", value] of metrics.matchAll(LINE)) {
-    bookies.set(bookie, (bookies.get(bookie) ?? new Map<string, number>()).set(name, Number(value)));
+    bookies.getOrInsert(bookie, new Map()).set(name, Number(value));
   }
   return [...bookies].filter(([, values]) => (values.get(JOURNAL) ?? 0) > 0);
 }

@@ -1,5 +1,4 @@
 import type { SchemaInfo } from "@pulsewire/client";
-import { toHex } from "@pulsewire/runtime/hex";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import { shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
@@ -68,7 +67,7 @@ function bytesOf(bytes: Uint8Array): string {
     return `Buffer.from(${quoted(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes))})`;
   } catch {
     // Not a text.
-    return `Buffer.from("${toHex(bytes)}", "hex")`;
+    return `Buffer.from("${bytes.toHex()}", "hex")`;
   }
 }
 

@@ -21,7 +21,7 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
     setFile({});
     if (chosen === undefined) return;
     try {
-      const [bytes, names] = [new Uint8Array(await chosen.arrayBuffer()), new Set<string>()];
+      const [bytes, names] = [await chosen.bytes(), new Set<string>()];
       setFile({ messages: fromJsonLines(bytes, chosen.name, (name) => names.add(name)), unknown: names });
     } catch (error) {
       setFile({ mistake: (error as Error).message });

@@ -1,4 +1,3 @@
-import { toHex } from "@pulsewire/runtime/hex";
 import { formatBytes, formatCount } from "@pulsewire/runtime/units";
 import { compact } from "@pulsewire/workbench/messages/json-source";
 import { editableText } from "@pulsewire/workbench/messages/outgoing";
@@ -105,7 +104,7 @@ export function dump(data: Uint8Array, perLine = 8): string {
   const lines: string[] = [];
   for (let i = 0; i < data.length; i += perLine) {
     const line = data.subarray(i, i + perLine);
-    const numbers = toHex(line).replace(/..(?!$)/g, "$& ");
+    const numbers = line.toHex().replace(/..(?!$)/g, "$& ");
     const characters = Array.from(line, (byte) => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : "·")).join(
       "",
     );

@@ -1,4 +1,3 @@
-import { toHex } from "../kit/hex.ts";
 import { contentAt, elementsIn } from "./der.ts";
 
 const SEQUENCE = 0x30;
@@ -22,7 +21,7 @@ export function commonNameOf(certificate: Uint8Array): string | undefined {
   for (const set of subject) {
     for (const pair of elementsIn(set.content)) {
       const [type, value] = elementsIn(pair.content);
-      if (type?.tag !== OID || toHex(type.content) !== COMMON_NAME || value === undefined) continue;
+      if (type?.tag !== OID || type.content.toHex() !== COMMON_NAME || value === undefined) continue;
       // The last name is the most specific one.
       if (TEXTS.includes(value.tag)) name = new TextDecoder().decode(value.content);
     }

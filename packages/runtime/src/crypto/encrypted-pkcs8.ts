@@ -1,4 +1,3 @@
-import { toHex } from "../kit/hex.ts";
 import { contentAt, elementsIn } from "./der.ts";
 
 const [INTEGER, OCTET_STRING, OBJECT_ID, SEQUENCE] = [0x02, 0x04, 0x06, 0x30] as const;
@@ -22,15 +21,15 @@ const UNSUPPORTED = "the encryption of the private key is not supported; use PBE
 export async function decryptPkcs8(subtle: SubtleCrypto, der: Uint8Array, passphrase: string): Promise<Uint8Array> {
   const parts = elementsIn(contentAt(elementsIn(der), 0, SEQUENCE));
   const scheme = elementsIn(contentAt(parts, 0, SEQUENCE));
-  if (toHex(contentAt(scheme, 0, OBJECT_ID)) !== PBES2) throw new Error(UNSUPPORTED);
+  if (contentAt(scheme, 0, OBJECT_ID).toHex() !== PBES2) throw new Error(UNSUPPORTED);
   const [derivation, encryption] = elementsIn(contentAt(scheme, 1, SEQUENCE)).map(({ content }) => elementsIn(content));
   const options = elementsIn(contentAt(derivation ?? [], 1, SEQUENCE));
   const prf = options.find(({ tag }) => tag === SEQUENCE);
-  const hash = prf === undefined ? "SHA-1" : HASHES[toHex(contentAt(elementsIn(prf.content), 0, OBJECT_ID))];
-  const length = AES_BITS[toHex(contentAt(encryption ?? [], 0, OBJECT_ID))];
+  const hash = prf === undefined ? "SHA-1" : HASHES[contentAt(elementsIn(prf.content), 0, OBJECT_ID).toHex()];
+  const length = AES_BITS[contentAt(encryption ?? [], 0, OBJECT_ID).toHex()];
   if (hash === undefined || length === undefined) throw new Error(UNSUPPORTED);
   const salt = Uint8Array.from(contentAt(options, 0, OCTET_STRING));
-  const iterations = Number.parseInt(toHex(contentAt(options, 1, INTEGER)), 16);
+  const iterations = Number.parseInt(contentAt(options, 1, INTEGER).toHex(), 16);
   const iv = Uint8Array.from(contentAt(encryption ?? [], 1, OCTET_STRING));
   const secret = await subtle.importKey("raw", new TextEncoder().encode(passphrase), "PBKDF2", false, ["deriveKey"]);
   const aes = { name: "AES-CBC", length };

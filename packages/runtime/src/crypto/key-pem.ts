@@ -1,4 +1,3 @@
-import { fromHex, toHex } from "../kit/hex.ts";
 import { contentAt, type DerElement, element, elementsIn } from "./der.ts";
 import type { Pem } from "./pem.ts";
 
@@ -18,7 +17,7 @@ export type PrivateKey =
 const [INTEGER, BIT_STRING, OCTET_STRING, OBJECT_ID, SEQUENCE] = [0x02, 0x03, 0x04, 0x06, 0x30] as const;
 const RSA_ID = "2a864886f70d010101";
 const EC_ID = "2a8648ce3d0201";
-const RSA_ALGORITHM = element(SEQUENCE, [...element(OBJECT_ID, fromHex(RSA_ID)), 0x05, 0]);
+const RSA_ALGORITHM = element(SEQUENCE, [...element(OBJECT_ID, Uint8Array.fromHex(RSA_ID)), 0x05, 0]);
 const VERSION_0 = [INTEGER, 1, 0];
 
 /** The curves by their object id, and by their order for keys that contain the parameters of the curve. */
@@ -66,7 +65,7 @@ function ecPrivateKey(der: Uint8Array, given: DerElement | undefined): PrivateKe
   const curve = curveOf(given ?? (inner === undefined ? undefined : elementsIn(inner.content)[0]));
   const own = parts.filter(({ tag }) => tag !== 0xa0).flatMap(({ tag, content }) => element(tag, [...content]));
   const name = Object.entries(CURVES).find(([, known]) => known === curve)?.[0] ?? "";
-  const ids = [...element(OBJECT_ID, fromHex(EC_ID)), ...element(OBJECT_ID, fromHex(name))];
+  const ids = [...element(OBJECT_ID, Uint8Array.fromHex(EC_ID)), ...element(OBJECT_ID, Uint8Array.fromHex(name))];
   const key = element(OCTET_STRING, element(SEQUENCE, own));
   const pkcs8 = element(SEQUENCE, [...VERSION_0, ...element(SEQUENCE, ids), ...key]);
   return { kind: "EC", curve, pkcs8: Uint8Array.from(pkcs8) };
@@ -74,7 +73,7 @@ function ecPrivateKey(der: Uint8Array, given: DerElement | undefined): PrivateKe
 
 function algorithmOf(content: Uint8Array): { kind: "RSA" | "EC"; parameters: DerElement | undefined } {
   const parts = elementsIn(content);
-  const id = toHex(contentAt(parts, 0, OBJECT_ID));
+  const id = contentAt(parts, 0, OBJECT_ID).toHex();
   if (id !== RSA_ID && id !== EC_ID) throw new Error("the key is neither an RSA key nor an EC key");
   return { kind: id === RSA_ID ? "RSA" : "EC", parameters: parts[1] };
 }
@@ -82,7 +81,7 @@ function algorithmOf(content: Uint8Array): { kind: "RSA" | "EC"; parameters: Der
 function curveOf(parameters: DerElement | undefined): Curve {
   if (parameters === undefined) throw new Error("the EC key does not name its curve");
   const { tag, content } = parameters;
-  const name = toHex(tag === SEQUENCE ? contentAt(elementsIn(content), 4, INTEGER) : content);
+  const name = (tag === SEQUENCE ? contentAt(elementsIn(content), 4, INTEGER) : content).toHex();
   const curve = CURVES[name];
   if (curve === undefined) throw new Error("the curve of the EC key is not supported; use P-256, P-384 or P-521");
   return curve;

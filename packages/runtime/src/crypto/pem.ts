@@ -1,4 +1,3 @@
-import { fromBase64 } from "../kit/base64.ts";
 import { pemText } from "../kit/pem-text.ts";
 
 /** The content of a PEM file. */
@@ -18,7 +17,11 @@ export function decodePem(pem: string | Uint8Array): Pem {
   if (label === "") throw new Error("the key is not in PEM format: it has no BEGIN and END lines");
   const legacyEncryption = /^(Proc-Type|DEK-Info):/m.test(body);
   try {
-    return { label, der: fromBase64(body.replace(/^[\w-]+:.*$/gm, "").replace(/\s+/g, "")), legacyEncryption };
+    return {
+      label,
+      der: Uint8Array.fromBase64(body.replace(/^[\w-]+:.*$/gm, "").replace(/\s+/g, "")),
+      legacyEncryption,
+    };
   } catch (error) {
     throw new Error("the key is not in PEM format: its content is not base64", { cause: error });
   }

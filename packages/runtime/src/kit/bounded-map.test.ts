@@ -23,3 +23,13 @@ it("keeps a renewed key, and reports only the values that it drops itself", () =
   map.clear();
   expect(dropped).toEqual(["b1", "c3"]);
 });
+
+it.each([
+  ["getOrInsert", (map, key, value) => map.getOrInsert(key, value)],
+  ["getOrInsertComputed", (map, key, value) => map.getOrInsertComputed(key, () => value)],
+])("keeps its limit and its values with %s", (_, insert) => {
+  const dropped = [];
+  const map = new BoundedMap(2, (_value, key) => dropped.push(key));
+  expect(["a", "b", "a", "c"].map((key, i) => insert(map, key, i))).toEqual([0, 1, 0, 3]);
+  expect([[...map.keys()], dropped]).toEqual([["b", "c"], ["a"]]);
+});

@@ -24,6 +24,18 @@ export class BoundedMap<V> extends Map<string, V> {
     return this;
   }
 
+  /** The method of `Map` would not call `set`, and so ignore the limit. */
+  override getOrInsertComputed(key: string, compute: (key: string) => V): V {
+    if (this.has(key)) return this.get(key) as V;
+    const value = compute(key);
+    this.set(key, value);
+    return value;
+  }
+
+  override getOrInsert(key: string, value: V): V {
+    return this.getOrInsertComputed(key, () => value);
+  }
+
   /** Sets a key, and makes it the youngest. This is slow if the map is large and full. */
   renew(key: string, value: V): void {
     if (this.has(key)) this.delete(key);

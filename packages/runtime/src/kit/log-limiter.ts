@@ -84,15 +84,13 @@ export class LogLimiter {
       this.#series.delete(key);
     }
     const key = this.#series.has(name) || this.#series.size < SERIES_MAX ? name : "";
-    const series = this.#series.get(key) ?? {
+    return this.#series.getOrInsertComputed(key, () => ({
       used: 0,
       latestMs: nowMs,
       countAfterMs: COUNT_AFTER_MS.first,
       variants: new Set(),
       omitted: undefined,
-    };
-    this.#series.set(key, series);
-    return series;
+    }));
   }
 
   #omit(series: Series, line: LogLine): void {

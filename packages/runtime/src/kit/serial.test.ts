@@ -1,11 +1,10 @@
 import { expect, it } from "vitest";
-import { deferred } from "./deferred.ts";
 import { Serial } from "./serial.ts";
 
 it("starts a task after the previous one has failed, and reports each result to its caller", async () => {
   const serial = new Serial();
   const events: string[] = [];
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   const first = serial.run(() => gate.promise.finally(() => events.push("first ends")));
   const second = serial.run(async () => events.push("second starts"));
   const idle = serial.idle.then(() => events.push("idle"));

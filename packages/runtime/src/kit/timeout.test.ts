@@ -1,6 +1,5 @@
 import { expect, it, vi } from "vitest";
 import { ManualClock } from "../memory/manual-clock.ts";
-import { deferred } from "./deferred.ts";
 import { Timeout } from "./timeout.ts";
 
 const never = () => new Promise(() => undefined);
@@ -42,7 +41,7 @@ it("stops its timer when the work resolves, rejects or throws", async () => {
 
 it("rejects with the late error although aborting the work resolves it", async () => {
   const clock = new ManualClock();
-  const work = deferred();
+  const work = Promise.withResolvers();
   const result = new Timeout(clock, 10, tooLate, { onFailed: work.resolve }).run(() => work.promise);
   await Promise.all([expect(result).rejects.toThrow("too late"), clock.advance(10)]);
   expect(await work.promise).toEqual(new Error("too late"));

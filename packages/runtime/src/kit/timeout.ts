@@ -1,5 +1,4 @@
 import type { Clock, Timer, TimerOptions } from "../clock.ts";
-import { type Deferred, deferred } from "./deferred.ts";
 import { TimeLimit } from "./time-limit.ts";
 
 export interface TimeoutOptions extends TimerOptions {
@@ -19,7 +18,7 @@ export interface TimeoutOptions extends TimerOptions {
 export class Timeout<L> {
   isExpired = false;
   readonly #late: () => L;
-  readonly #ended: Deferred<L> = deferred();
+  readonly #ended: PromiseWithResolvers<L> = Promise.withResolvers();
   readonly #onFailed: TimeoutOptions["onFailed"];
   readonly #start: () => Timer;
   #timer: Timer;

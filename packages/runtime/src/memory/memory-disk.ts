@@ -67,11 +67,7 @@ class MemoryDisk implements Disk {
   }
 
   async open(path: string): Promise<DiskFile> {
-    let content = this.#files.get(path);
-    if (content === undefined) {
-      content = new Content();
-      this.#files.set(path, content);
-    }
+    const content = this.#files.getOrInsertComputed(path, () => new Content());
     return new MemoryFile(content);
   }
 

@@ -1,4 +1,3 @@
-import { deferred } from "../kit/deferred.ts";
 import { brokenResponses } from "../kit/fake-microtasks.ts";
 import { requestAborted } from "../kit/limited-request.ts";
 import {
@@ -95,7 +94,7 @@ class MemoryNetworkImplementation implements MemoryNetwork {
     if (request.signal.aborted) throw requestAborted(request.url);
     const endpoint = this.#endpoints.get(hostKey(new URL(request.url)));
     if (endpoint?.kind !== "http") throw new NetworkError("ConnectFailed", `no listener exists at ${request.url}`);
-    const { promise: interrupted, reject } = deferred<never>();
+    const { promise: interrupted, reject } = Promise.withResolvers<never>();
     const abort = (): void => reject(requestAborted(request.url));
     const connection: Connection = {
       destroy: () => reject(new NetworkError("ConnectFailed", `${request.url} has closed without a response`)),

@@ -4,7 +4,6 @@ import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { deferred } from "../kit/deferred.ts";
 import { createGraduallyFreedDisk } from "./gradual-removal.ts";
 
 const MIB = 1024 * 1024;
@@ -56,7 +55,7 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
   it("frees one file at a time, in larger steps while another one waits", async () => {
     const { root, path, closed } = setUp();
     fs.copyFileSync(path, join(root, "earlier"));
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const pause = vi.fn(() => promise);
     const disk = createGraduallyFreedDisk(root, pause);
     await disk.remove("earlier");
@@ -112,7 +111,7 @@ describe.skipIf(process.platform === "win32")("a gradually freed disk", () => {
 
   it("keeps at most 16 deleted files open", async () => {
     const { root } = setUp();
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const disk = createGraduallyFreedDisk(root, () => promise);
     const path = join(root, "other");
     for (let i = 0; i < 20; i++) {

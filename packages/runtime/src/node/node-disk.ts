@@ -170,12 +170,8 @@ export function createNodeDisk(root: string, platform: string = process.platform
     async syncFolder(path: string): Promise<void> {
       // Windows cannot sync folders. NTFS writes changes of names to its own journal.
       if (platform === "win32") return;
-      const handle = await open(at(path), "r");
-      try {
-        await promisify(fsync)(handle.fd);
-      } finally {
-        await handle.close();
-      }
+      await using handle = await open(at(path), "r");
+      await promisify(fsync)(handle.fd);
     },
     async usage() {
       const { blocks, bavail, bsize } = await statfs(root);

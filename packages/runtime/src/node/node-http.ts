@@ -121,16 +121,16 @@ export async function listenHttp(options: ListenOptions, handlers: HttpHandlers)
       reject(socket, acceptor.status ?? 403, acceptor.refusal);
       return;
     }
-    let server = servers.get(acceptor.messageBytesMax);
-    if (server === undefined) {
-      server = new (loadWs().WebSocketServer)({
-        noServer: true,
-        perMessageDeflate: false,
-        maxPayload: acceptor.messageBytesMax,
-        WebSocket: acceptedWebSocket(loadWs().WebSocket, acceptor.messageBytesMax),
-      });
-      servers.set(acceptor.messageBytesMax, server);
-    }
+    const server = servers.getOrInsertComputed(
+      acceptor.messageBytesMax,
+      () =>
+        new (loadWs().WebSocketServer)({
+          noServer: true,
+          perMessageDeflate: false,
+          maxPayload: acceptor.messageBytesMax,
+          WebSocket: acceptedWebSocket(loadWs().WebSocket, acceptor.messageBytesMax),
+        }),
+    );
     let opened = false;
     server.handleUpgrade(request, socket, head, (webSocket) => {
       opened = true;

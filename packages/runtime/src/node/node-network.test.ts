@@ -2,7 +2,6 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
 import { WebSocketServer } from "ws";
-import { deferred } from "../kit/deferred.ts";
 import type { Channel, Listener, Network } from "../network.ts";
 import { createNodeRuntime } from "./index.ts";
 
@@ -24,7 +23,7 @@ function echo(channel: Channel): void {
 
 /** Collects bytes until `count` have arrived. */
 function collect(channel: Channel, count: number): Promise<number[]> {
-  const { promise, resolve, reject } = deferred<number[]>();
+  const { promise, resolve, reject } = Promise.withResolvers<number[]>();
   const bytes: number[] = [];
   channel.setSink({
     onData(chunk) {
@@ -74,7 +73,7 @@ describe("the network of Node", () => {
   it("calls `onDrain` once a full queue has space again", async () => {
     const { port } = await listening(network.listen(local, (c) => collect(c, 1)));
     const channel = await network.connect({ transport: "tcp", host: "127.0.0.1", port });
-    const drained = deferred<void>();
+    const drained = Promise.withResolvers<void>();
     channel.setSink({ onData: () => undefined, onDrain: () => drained.resolve(), onClose: () => undefined });
     const chunk = new Uint8Array(512 * 1024);
     expect(channel.write(chunk)).toBe(true);
@@ -91,7 +90,7 @@ describe("the network of Node", () => {
     const { port } = await listening(network.listenHttp(local, handlers));
     const channel = await network.connect({ transport: "websocket", url: `ws://127.0.0.1:${port}/ws` });
     const chunks: number[] = [];
-    const done = deferred<void>();
+    const done = Promise.withResolvers<void>();
     channel.setSink({
       onData(chunk) {
         chunks.push(chunk.length);
@@ -143,7 +142,7 @@ describe("the network of Node", () => {
     const channel = await network.connect({ transport: "tcp", host: "127.0.0.1", port });
     const method = body === "" ? "GET" : "POST";
     const expected = `${method} ${body}`;
-    const answer = deferred<void>();
+    const answer = Promise.withResolvers<void>();
     let text = "";
     channel.setSink({
       onData(chunk) {
@@ -168,7 +167,7 @@ describe("the network of Node", () => {
     const fetch = async (): Promise<Response> => new Response("done");
     const { port } = await listening(network.listenHttp(local, { fetch, upgrade: () => undefined }));
     const channel = await network.connect({ transport: "tcp", host: "127.0.0.1", port });
-    let answer = deferred<void>();
+    let answer = Promise.withResolvers<void>();
     channel.setSink({
       onData: (chunk) => new TextDecoder().decode(chunk).includes("done") && answer.resolve(),
       onDrain: () => undefined,
@@ -177,7 +176,7 @@ describe("the network of Node", () => {
     const head = ["GET / HTTP/1.1", "Host: localhost", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c"];
     head.push("HTTP2-Settings: AAMAAABkAAQAoAAAAAIAAAAA", "", "");
     for (let i = 0; i < 20; i++) {
-      answer = deferred<void>();
+      answer = Promise.withResolvers<void>();
       channel.write(new TextEncoder().encode(head.join("\r\n")));
       await answer.promise;
     }
@@ -187,7 +186,7 @@ describe("the network of Node", () => {
   });
 
   it("disconnects an HTTP client that does not read its response", async () => {
-    const disconnected = deferred<void>();
+    const disconnected = Promise.withResolvers<void>();
     const body = new ReadableStream({
       pull: (stream) => stream.enqueue(new Uint8Array(1_000_000)),
       cancel: () => disconnected.resolve(),
@@ -238,7 +237,7 @@ describe("the network of Node", () => {
   it("closes the channels of a listener together with the listener", async () => {
     const listener = await listening(network.listen(local, echo));
     const channel = await network.connect({ transport: "tcp", host: "127.0.0.1", port: listener.port });
-    const closed = deferred<void>();
+    const closed = Promise.withResolvers<void>();
     channel.setSink({ onData: () => undefined, onDrain: () => undefined, onClose: () => closed.resolve() });
     await listener.close();
     await closed.promise;

@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { deferred } from "../kit/deferred.ts";
 import { SocketChannel } from "./socket-channel.ts";
 import { SocketReader } from "./socket-reader.ts";
 
@@ -22,7 +21,7 @@ async function setUp() {
   });
   const channel = new SocketChannel(socket, reader);
   const chunks: Uint8Array[] = [];
-  const closed = deferred<void>();
+  const closed = Promise.withResolvers<void>();
   const listen = (framed = false) =>
     channel.setSink({
       framed,

@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
-import { deferred } from "../kit/deferred.ts";
 import { WebSocketChannel } from "./websocket-channel.ts";
 
 const ENDS = { remoteAddress: "remote", localAddress: "local", peerCertificate: undefined };
@@ -22,7 +21,7 @@ async function connect(side, hasRaw = true) {
   });
   const [own, raw, peer] = side === "client" ? [client, response.socket, server] : [server, request.socket, client];
   const channel = new WebSocketChannel(own, hasRaw ? raw : undefined, side, ENDS);
-  const closed = deferred();
+  const closed = Promise.withResolvers();
   const sink = { onData: vi.fn(), onDrain: vi.fn(), onClose: vi.fn((...reason) => closed.resolve(reason)) };
   const arrived = [];
   peer.on("message", (data, isBinary) => arrived.push(isBinary ? data : String(data)));
@@ -52,7 +51,7 @@ describe.each([
 
   it.each(["write", "writeText"])("reports a full socket to %s, and drains once, when all is sent", async (write) => {
     const { channel, peer, sink, closed } = await connect(side, hasRaw);
-    const drained = deferred();
+    const drained = Promise.withResolvers();
     sink.onDrain.mockImplementation(() => drained.resolve(channel.queuedBytes));
     channel.setSink(sink);
     peer.pause();

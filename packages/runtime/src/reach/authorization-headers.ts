@@ -1,4 +1,3 @@
-import { toBase64 } from "../kit/base64.ts";
 import { type Credentials, isHeaderValue } from "./credentials.ts";
 import { ReachError } from "./reach-error.ts";
 
@@ -14,7 +13,7 @@ export async function authorizationHeaders(
   const text = typeof data === "string" ? data : new TextDecoder().decode(data);
   const method = { "X-Pulsar-Auth-Method-Name": auth.methodName };
   if (auth.methodName === "basic") {
-    return { ...method, authorization: `Basic ${toBase64(new TextEncoder().encode(text))}` };
+    return { ...method, authorization: `Basic ${new TextEncoder().encode(text).toBase64()}` };
   }
   if (!isHeaderValue(text)) {
     throw new ReachError("AuthenticationError", "the token contains a line break or another invalid character");

@@ -1,5 +1,4 @@
 import { describe, expect, it, vi } from "vitest";
-import { deferred } from "../index.ts";
 import { StreamChannel } from "./stream-channel.ts";
 import { connectSocket } from "./worker-socket.ts";
 
@@ -10,8 +9,8 @@ function open() {
   const socket = { readable: incoming.readable, writable: outgoing.writable, close: vi.fn(async () => undefined) };
   const channel = new StreamChannel(socket, "tcp", "broker:6650");
   const received: number[] = [];
-  const drained = deferred<void>();
-  const closed = deferred<Error | undefined>();
+  const drained = Promise.withResolvers<void>();
+  const closed = Promise.withResolvers<Error | undefined>();
   channel.setSink({
     onData: (chunk) => void received.push(...chunk),
     onDrain: () => drained.resolve(),

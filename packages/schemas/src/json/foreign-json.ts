@@ -1,4 +1,3 @@
-import { toBase64 } from "@pulsewire/runtime";
 import { type AvroRecord, type AvroType, branchesOf, fieldNamed, hasType, typesIn, typeUnder } from "../avro-type.ts";
 import { DEPTH_MAX } from "../limits.ts";
 import { timeTypeOf } from "../logical-types.ts";
@@ -116,7 +115,7 @@ export class ForeignJson {
         if (symbol === undefined) throw misfitError({ path, problem: mustBe(namesOf(type), json) });
         return symbol;
       }
-      if (isBinary(type) && (dialect === "python" || writer?.kind === "string")) return toBase64(utf8.encode(json));
+      if (isBinary(type) && (dialect === "python" || writer?.kind === "string")) return utf8.encode(json).toBase64();
       if (type.kind !== "string" || writer?.kind !== "bytes" || dialect === "python") return undefined;
       try {
         return strictUtf8.decode(bytesOfBase64(json) ?? utf8.encode(json));

@@ -1,4 +1,4 @@
-import { fromBase64, isBytes, isDate, toBase64 } from "@pulsewire/runtime";
+import { isBytes, isDate } from "@pulsewire/runtime";
 import {
   type AvroField,
   type AvroRecord,
@@ -183,7 +183,7 @@ export class JsonConversion {
         if (typeof value === "string" && /validated|relay/.test(this.#direction)) return value;
         const bytes = this.#sending ? value : typeof value === "string" && bytesOfBase64(value);
         if (!isBytes(bytes) || (type.kind === "fixed" && bytes.length !== type.size)) return undefined;
-        return this.#sending ? toBase64(bytes) : bytes;
+        return this.#sending ? bytes.toBase64() : bytes;
       }
       default:
         return undefined;
@@ -322,7 +322,7 @@ export function defaultOf(field: AvroField, longs: "bigint" | "number"): unknown
 
 /** Returns the bytes that a text encodes, or `undefined` if it is not base64. */
 export function bytesOfBase64(text: string): Uint8Array | undefined {
-  return text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text) ? fromBase64(text) : undefined;
+  return text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text) ? Uint8Array.fromBase64(text) : undefined;
 }
 
 /** Returns the milliseconds that one unit of a whole number stands for, as a fraction. */
@@ -335,7 +335,7 @@ export function timeUnitOf(type: AvroType | undefined): [ms: bigint, per: bigint
 /** Returns the form in which JSON holds an instance of a class. The caller checks that a consumer can restore it. */
 function jsonForm(type: AvroType | undefined, value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
-  if (isBytes(value)) return type?.kind === "fixed" ? value : toBase64(value);
+  if (isBytes(value)) return type?.kind === "fixed" ? value : value.toBase64();
   if (isDate(value)) {
     if (Number.isNaN(value.getTime())) return value;
     if (type?.kind !== "long" && type?.kind !== "int") return value.toISOString();

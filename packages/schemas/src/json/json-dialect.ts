@@ -52,9 +52,7 @@ export function jsonTypeOf(root: AvroType, dialect: JsonDialect | undefined): Av
     switch (type.kind) {
       case "record": {
         if (type.fields.length === 0) return withoutFields(type, dialect);
-        const copy = records.get(type) ?? { ...type, fields: [] };
-        records.set(type, copy);
-        return copy;
+        return records.getOrInsertComputed(type, () => ({ ...type, fields: [] }));
       }
       case "array": {
         const { items } = type;

@@ -27,9 +27,7 @@ export function plainJson(
   const prepared = new Map<AvroType, PlainJson>();
 
   function of(type: AvroType): PlainJson {
-    const convert = prepared.get(type) ?? prepare(type);
-    prepared.set(type, convert);
-    return convert;
+    return prepared.getOrInsertComputed(type, () => prepare(type));
   }
 
   function prepare(type: AvroType): PlainJson {

@@ -92,7 +92,7 @@ export function narrowing(members: readonly Member[]): (value: unknown) => reado
     if (tags.includes(undefined)) continue;
     const byTag = new Map<unknown, Member[]>();
     for (const [i, member] of members.entries()) {
-      for (const tag of tags[i] ?? []) byTag.set(tag, [...(byTag.get(tag) ?? []), member]);
+      for (const tag of tags[i] ?? []) byTag.getOrInsert(tag, []).push(member);
     }
     if (byTag.size > (best?.byTag.size ?? 0)) best = { name, byTag };
   }
@@ -104,5 +104,5 @@ export function narrowing(members: readonly Member[]): (value: unknown) => reado
 /** Returns a function that prepares each shape, or other key, once. */
 export function oncePerShape<T, Key = Shape>(prepare: (shape: Key) => T): (shape: Key) => T {
   const prepared = new Map<Key, T>();
-  return (shape) => prepared.get(shape) ?? (prepared.set(shape, prepare(shape)).get(shape) as T);
+  return (shape) => prepared.getOrInsertComputed(shape, prepare);
 }

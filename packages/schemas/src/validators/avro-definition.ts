@@ -35,9 +35,10 @@ export function eventsOf(shape: Shape): ObjectShape[] | undefined {
 
 /** Returns the fields of several objects. The shape of each is a union with one member for each object that has it. */
 export function mergedFields(objects: readonly ObjectShape[]): ShapeField[] {
-  const byName = new Map<string, ShapeField[]>();
-  for (const field of objects.flatMap(({ fields }) => fields ?? []))
-    byName.set(field.name, [...(byName.get(field.name) ?? []), field]);
+  const byName = Map.groupBy(
+    objects.flatMap(({ fields }) => fields ?? []),
+    ({ name }) => name,
+  );
   return [...byName].map(([name, fields]) => {
     const isCommon = fields.length === objects.length && fields.every(({ presence }) => presence !== "optional");
     const members = fields.map(({ shape }) => shape);

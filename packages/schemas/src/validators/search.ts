@@ -27,8 +27,7 @@ export function search(validator: StandardValidator, first: Validation, payload:
   for (let round = 1; last.result.issues !== undefined && round < ROUNDS_MAX; round++) {
     const edit = new Edit(last.given);
     for (const [key, path] of new Map(last.result.issues.map(pathOf).map((path) => [valueText(path), path]))) {
-      const others = forms.get(key) ?? formsOf(partAt(last.given, path), path, payload);
-      forms.set(key, others);
+      const others = forms.getOrInsertComputed(key, () => formsOf(partAt(last.given, path), path, payload));
       const next = others.next();
       if (next.done !== true) edit.set(path, next.value);
     }

@@ -1,6 +1,6 @@
 // The quick way to write values with dates, bigints and bytes. It writes only what `restorer` is sure to return, so the
 // text needs no trial reading. `JsonConversion` handles all other values, and explains what does not fit.
-import { isBytes, toBase64 } from "@pulsewire/runtime";
+import { isBytes } from "@pulsewire/runtime";
 import { isPlainNumber } from "../json/json-values.ts";
 import { isPlainObject } from "../json/plain-json.ts";
 import { DEPTH_MAX } from "../limits.ts";
@@ -30,7 +30,7 @@ export function shapedText(root: Shape): ShapedText {
         return (value) =>
           value instanceof Date && !Number.isNaN(value.getTime()) ? `"${value.toISOString()}"` : undefined;
       case "bytes":
-        return (value) => (isBytes(value) ? `"${toBase64(value)}"` : undefined);
+        return (value) => (isBytes(value) ? `"${value.toBase64()}"` : undefined);
       case "array":
         return array(shape);
       case "object":

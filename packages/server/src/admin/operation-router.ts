@@ -29,7 +29,7 @@ export class OperationRouter<T> implements Router<T> {
     let node = this.#root;
     for (const part of partsOf(path)) {
       if (part === "*") {
-        node.rest.set(method, [...(node.rest.get(method) ?? []), handler]);
+        node.rest.getOrInsert(method, []).push(handler);
         return;
       }
       if (part.startsWith(":")) {
@@ -37,12 +37,11 @@ export class OperationRouter<T> implements Router<T> {
         node.parameter ??= newNode();
         node = node.parameter;
       } else {
-        const next: Node<T> = node.fixed.get(part) ?? newNode();
-        node.fixed.set(part, next);
+        const next = node.fixed.getOrInsertComputed(part, () => newNode());
         node = next;
       }
     }
-    node.handlers.set(method, [...(node.handlers.get(method) ?? []), { handler, names }]);
+    node.handlers.getOrInsert(method, []).push({ handler, names });
   }
 
   match(method: string, path: string): Result<T> {

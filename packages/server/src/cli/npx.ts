@@ -1,4 +1,4 @@
-import { type Clock, deferred } from "@pulsewire/runtime";
+import type { Clock } from "@pulsewire/runtime";
 
 /** Time between two checks, in ms. */
 const PERIOD_MS = 500;
@@ -12,7 +12,7 @@ const PERIOD_MS = 500;
  * @param followsScripts Whether the same holds for `npm run`, unless its script runs something in the background.
  */
 export function awaitEndOfNpx(clock: Clock, followsScripts = false): { ended: Promise<void>; ignore(): void } {
-  const ended = deferred<void>();
+  const ended = Promise.withResolvers<void>();
   const { npm_lifecycle_event: event, npm_lifecycle_script: script = "" } = process.env;
   // Programs that npx has started pass these variables on to the servers that they start.
   const isOfNpx = event === "npx" && /^\W*pulsewire\b/.test(script);

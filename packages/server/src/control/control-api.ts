@@ -124,7 +124,7 @@ function addContentRoutes(app: App, { cluster, faults }: Controlled): void {
   app.post("/seed", async (c) => {
     const isLines = /jsonl|ndjson|json-lines/.test(c.req.header("content-type") ?? "");
     const { readSeedBody } = await import("../cluster/seed/read-seed.ts");
-    const { records } = await readSeedBody(new Uint8Array(await c.req.arrayBuffer()), isLines ? "jsonl" : "yaml");
+    const { records } = await readSeedBody(await c.req.bytes(), isLines ? "jsonl" : "yaml");
     await cluster.seed(records as never);
     return c.body(null, 204);
   });
@@ -171,7 +171,7 @@ function addSnapshotRoutes(app: App, { cluster, snapshots, faults, time }: Contr
   };
   app.put("/snapshots/:name", async (c) => {
     const name = c.req.param("name");
-    const bytes = new Uint8Array(await c.req.arrayBuffer());
+    const bytes = await c.req.bytes();
     if (!snapshots.has(name) && snapshots.size >= SNAPSHOTS_MAX) {
       throw new AdminError(409, `The cluster already has ${SNAPSHOTS_MAX} snapshots. Delete one first`);
     }

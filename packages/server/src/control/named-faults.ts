@@ -159,9 +159,7 @@ export class NamedFaults {
   }
 
   get #record(): FaultRecord {
-    const record: FaultRecord = this.#byCluster.get(this.#faults()) ?? { active: new Map(), steps: [] };
-    this.#byCluster.set(this.#faults(), record);
-    return record;
+    return this.#byCluster.getOrInsertComputed(this.#faults(), () => ({ active: new Map(), steps: [] }));
   }
 
   #infoOf(id: number): FaultInfo {

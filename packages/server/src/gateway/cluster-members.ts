@@ -100,6 +100,6 @@ function normalized(host: string): string {
 
 /** In a pattern, `*` stands for any text without a dot or colon. Without a port, all ports are allowed. */
 function patternOf(allow: string): RegExp {
-  const text = allow.replace(/[.+?^${}()|[\]\\]/g, "\\$&").replaceAll("*", "[^.:]*");
+  const text = allow.split("*").map(RegExp.escape).join("[^.:]*");
   return new RegExp(`^${text}${/:\d+$/.test(allow) ? "" : ":\\d+"}$`);
 }

@@ -1,5 +1,5 @@
 import { CommandType, createFrameDecoder, encodeFrame, ServerError } from "@pulsewire/protocol";
-import { type Clock, deferred, type Network, Timeout } from "@pulsewire/runtime";
+import { type Clock, type Network, Timeout } from "@pulsewire/runtime";
 import type { BrokerAddress } from "./broker-address.ts";
 
 const ANSWER_MS = 10_000;
@@ -17,7 +17,7 @@ export async function isOpenCluster(
 
 async function acceptsAnyone(network: Network, clock: Clock, broker: BrokerAddress): Promise<boolean> {
   const channel = await network.connect(broker);
-  const verdict = deferred<boolean>();
+  const verdict = Promise.withResolvers<boolean>();
   const frames = createFrameDecoder({
     onFrame({ type, body }) {
       if (type === CommandType.ERROR && body.error !== ServerError.AuthenticationError)

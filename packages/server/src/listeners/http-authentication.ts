@@ -1,4 +1,3 @@
-import { fromBase64 } from "@pulsewire/runtime";
 import type { AuthenticatingPeer, Authentication, Authenticator } from "../broker/auth/authenticator.ts";
 import type { ClientRoles } from "../broker/auth/authorizer.ts";
 import { clientRoles } from "../broker/auth/original-role.ts";
@@ -72,6 +71,6 @@ export function credentialsOf(headers: Headers, certified: boolean): Credentials
   const byDefault = isBasic ? "basic" : scheme !== "" ? "token" : certified ? "tls" : "none";
   return {
     method: headers.get("x-pulsar-auth-method-name") ?? byDefault,
-    data: isBasic ? fromBase64(value) : new TextEncoder().encode(value),
+    data: isBasic ? Uint8Array.fromBase64(value) : new TextEncoder().encode(value),
   };
 }

@@ -1,5 +1,5 @@
 import { encodeEntry } from "@pulsewire/protocol";
-import { deferred, Serial } from "@pulsewire/runtime";
+import { Serial } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { BookKeeperFixture, bytesOf } from "../bookkeeper/bookkeeper-fixture.ts";
 import { ledgerKey } from "../bookkeeper/wire/ledger-key.ts";
@@ -339,7 +339,7 @@ describe("a takeover", () => {
     const { log, metadata, append, advance, results, failChanges, isWriting } = await started({
       maxEntriesPerLedger: 1,
     });
-    const gate = deferred();
+    const gate = Promise.withResolvers();
     metadata.beforeNextPut(LIST_KEY, () => gate.promise);
     await append("ab");
     log.fence("a cursor is fenced");

@@ -172,11 +172,7 @@ export class EntryCache {
   }
 
   #chunk(ledgerId: number, index: number): Chunk {
-    let chunks = this.#ledgers.get(ledgerId);
-    if (chunks === undefined) {
-      chunks = new Map();
-      this.#ledgers.set(ledgerId, chunks);
-    }
+    const chunks = this.#ledgers.getOrInsertComputed(ledgerId, () => new Map());
     let chunk = chunks.get(index);
     if (chunk === undefined) {
       chunk = { cache: this, ledgerId, index, entries: new Array(CHUNK_SIZE).fill(undefined), bytes: 0 };

@@ -1,9 +1,8 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { CountingLedgerClient, type LedgerClient } from "./ledger-client.ts";
 
 it("counts an operation until it has succeeded or failed", async () => {
-  const deletions = [deferred<void>(), deferred<void>()] as const;
+  const deletions = [Promise.withResolvers<void>(), Promise.withResolvers<void>()] as const;
   const client = { deleteLedger: (ledgerId: number) => deletions[ledgerId]?.promise } as unknown as LedgerClient;
   const counting = new CountingLedgerClient(client);
   const deleting = [counting.deleteLedger(0), counting.deleteLedger(1)] as const;

@@ -1,4 +1,4 @@
-import { createSeededRandom, deferred } from "@pulsewire/runtime";
+import { createSeededRandom } from "@pulsewire/runtime";
 import { beforeEach, describe, expect, it } from "vitest";
 import { createBookKeeperClient } from "../bookkeeper/index.ts";
 import { OrphanCollector, type OrphansFound } from "../bookkeeper/recovery/orphan-collector.ts";
@@ -194,7 +194,7 @@ describe("a listed ledger", () => {
     const { factory, metadata } = fixture.owner();
     const ledger = await factory.open(NAME, KEEP_ALL);
     await append(ledger, "first");
-    const listed = deferred<void>();
+    const listed = Promise.withResolvers<void>();
     const looking = fixture.looker.metadata.put.bind(fixture.looker.metadata);
     // Delay the collector's fence in the metadata until the owner has listed the ledger.
     fixture.looker.metadata.put = async (...put) => {

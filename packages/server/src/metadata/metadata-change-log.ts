@@ -1,4 +1,4 @@
-import { type Clock, deferred } from "@pulsewire/runtime";
+import type { Clock } from "@pulsewire/runtime";
 import type { AbstractLevel } from "abstract-level";
 import type { StoredValue } from "./key-tree.ts";
 import type { LevelDigest } from "./level-digest.ts";
@@ -61,7 +61,7 @@ interface Group {
 }
 
 function newGroup(writes: Writes = [], listeners: readonly (() => void)[] = []): Group {
-  const { promise, resolve, reject } = deferred<void>();
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
   // Avoid an unhandled rejection if no call waits for this promise. `onHealthChange` reports the failure too.
   promise.catch(() => undefined);
   return {
@@ -223,7 +223,7 @@ export class MetadataChangeLog implements ChangeLog {
   }
 
   async #retryTime(): Promise<void> {
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const timer = this.#options.clock.setTimer(RETRY_MS, () => resolve(undefined));
     this.#retryNow = () => resolve(undefined);
     if (!this.#closing) await promise;

@@ -180,11 +180,6 @@ export class MetadataState {
   }
 
   #ownedBy(owner: number): Set<string> {
-    let keys = this.#owned.get(owner);
-    if (keys === undefined) {
-      keys = new Set();
-      this.#owned.set(owner, keys);
-    }
-    return keys;
+    return this.#owned.getOrInsertComputed(owner, () => new Set());
   }
 }

@@ -67,8 +67,7 @@ export class TopicMetrics {
 
   #add(sample: TopicSample | StorageSample): void {
     const { namespace, stats } = sample;
-    const ledgers = this.#namespaces.get(namespace) ?? new NamespaceLedgers();
-    this.#namespaces.set(namespace, ledgers);
+    const ledgers = this.#namespaces.getOrInsertComputed(namespace, () => new NamespaceLedgers());
     for (const sums of [ledgers, this.#totals]) {
       sums.addStored(stats);
       if ("rates" in sample) sums.addLoaded(sample);

@@ -96,12 +96,7 @@ export class Link implements RegionLink {
 
   /** Returns the direction in which a region sends its data. */
   laneFrom(region: string): Lane {
-    let lane = this.#lanes.get(region);
-    if (lane === undefined) {
-      lane = { freeMs: 0 };
-      this.#lanes.set(region, lane);
-    }
-    return lane;
+    return this.#lanes.getOrInsertComputed(region, () => ({ freeMs: 0 }));
   }
 
   /** Returns the time to put data on the link, in ms. */

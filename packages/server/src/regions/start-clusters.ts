@@ -1,4 +1,4 @@
-import { deferred, type ServerRuntime } from "@pulsewire/runtime";
+import type { ServerRuntime } from "@pulsewire/runtime";
 import type { ConnectToCluster } from "../broker/features/replication/remote-cluster.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { type RunningCluster, startRunningCluster } from "../cluster/running-cluster.ts";
@@ -67,7 +67,7 @@ class RunningClusters implements Clusters {
   readonly #clusters = new Map<string, RunningCluster>();
   readonly #links = new Map<string, Link>();
   /** Resolves when all regions know the addresses of the others. */
-  readonly #connected = deferred<void>();
+  readonly #connected = Promise.withResolvers<void>();
   #shares: readonly Disposable[] = [];
   #closing: Promise<void> | undefined;
 
@@ -144,12 +144,8 @@ class RunningClusters implements Clusters {
 
   #linkOf(a: string, b: string): Link {
     const key = [a, b].sort().join(" ");
-    const existing = this.#links.get(key);
-    if (existing !== undefined) return existing;
     const { clock, random } = this.#time.runtime;
-    const link = new Link(clock, random, this.#options.link);
-    this.#links.set(key, link);
-    return link;
+    return this.#links.getOrInsertComputed(key, () => new Link(clock, random, this.#options.link));
   }
 
   async #close(): Promise<void> {

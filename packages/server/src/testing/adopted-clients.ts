@@ -71,9 +71,7 @@ class Adoption {
 export function adopt(owner: object | undefined, cluster: TestCluster, url: string): void {
   const client = owner as Owner | undefined;
   if (cluster.isClosed || client?.runtime?.consumers === undefined || client.runtime.observeWork !== undefined) return;
-  const adoption = adoptions.get(client) ?? new Adoption(client, url);
-  adoptions.set(client, adoption);
-  adoption.follow(cluster);
+  adoptions.getOrInsertComputed(client, () => new Adoption(client, url)).follow(cluster);
 }
 
 /** Lets a cluster take over the clients of these URLs whose cluster has closed, from now until it closes itself. */

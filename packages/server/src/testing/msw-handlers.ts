@@ -51,9 +51,7 @@ const taken = new WeakSet<object>();
 const linksByUrl = new Map<string, WebSocketLink>();
 
 function linkTo(url: string): WebSocketLink {
-  const link = linksByUrl.get(url) ?? ws.link(url);
-  linksByUrl.set(url, link);
-  return link;
+  return linksByUrl.getOrInsertComputed(url, () => ws.link(url));
 }
 
 /**

@@ -4,7 +4,6 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { deferred } from "@pulsewire/runtime";
 import { setupServer } from "msw/node";
 import { afterEach, expect, it, vi } from "vitest";
 import { WebSocket as NodeWebSocket } from "ws";
@@ -92,8 +91,8 @@ it.each(["the latest", "the given"])(
       const runtime = which === "the given" ? pageRuntime(t) : early;
       await using client = new PulsarClient({ serviceUrl: URL_OF_THE_APP, runtime });
       const consumer = await client.subscribe({ topic: "jobs", subscription: "s", type: "Shared" });
-      const started = deferred<void>();
-      const finish = deferred<void>();
+      const started = Promise.withResolvers<void>();
+      const finish = Promise.withResolvers<void>();
       let calls = 0;
       const handle = async (): Promise<void> => {
         if (++calls > 1) return;

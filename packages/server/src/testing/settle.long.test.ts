@@ -1,6 +1,5 @@
 import { readFile } from "node:fs/promises";
 import { type Consumer, type Message, MessageId, PulsarClient, SchemaError, stringSchema } from "@pulsewire/client";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { startCluster } from "../start/start-cluster.ts";
 import { platformRuntime } from "./platform.ts";
@@ -68,8 +67,8 @@ describe("settle", () => {
   it("waits for the body of a for await loop over a reader", async () => {
     await using t = await startTestCluster({ network: "memory" });
     const reader = await t.client.createReader({ topic: "in", startMessageId: MessageId.earliest });
-    const started = deferred<void>();
-    const finish = deferred<void>();
+    const started = Promise.withResolvers<void>();
+    const finish = Promise.withResolvers<void>();
     void (async () => {
       for await (const _ of reader) {
         started.resolve();
@@ -238,7 +237,7 @@ describe("settle with handlers that do more than send messages", () => {
   it("rejects after the time limit, and after the cluster was closed", async () => {
     const t = await startTestCluster({ network: "memory" });
     const consumer = await t.client.subscribe({ topic: "orders", subscription: "billing" });
-    const gate = deferred<void>();
+    const gate = Promise.withResolvers<void>();
     void consumer.run(() => gate.promise);
     await (await t.client.createProducer({ topic: "orders" })).send("42 apples");
     await expect(t.settle({ timeoutMs: 50 })).rejects.toThrow("processing messages of 1 consumers");

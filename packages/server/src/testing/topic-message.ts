@@ -8,7 +8,6 @@ import {
 } from "@pulsewire/client";
 import { readerFor } from "@pulsewire/client/codecs";
 import type { TopicName } from "@pulsewire/protocol";
-import { fromBase64 } from "@pulsewire/runtime";
 import type { AdminContext } from "../admin/admin-context.ts";
 import { parseAnyName } from "../broker/resources/scalable-name.ts";
 import { decodeSchemaVersion, schemaTypeName } from "../broker/schemas/schema-info.ts";
@@ -176,7 +175,7 @@ function defineValue(message: object, decode: () => unknown): void {
 function decoded<T>(stored: StoredMessage, reader: SchemaReader<T>): T {
   const { data, key, hasBase64EncodedKey, topic, id } = stored;
   const keyBytes =
-    key === undefined ? undefined : hasBase64EncodedKey ? fromBase64(key) : new TextEncoder().encode(key);
+    key === undefined ? undefined : hasBase64EncodedKey ? Uint8Array.fromBase64(key) : new TextEncoder().encode(key);
   try {
     return reader.decode(data, keyBytes);
   } catch (error) {

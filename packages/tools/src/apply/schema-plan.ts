@@ -17,7 +17,6 @@ import { textBeforeRevision } from "../schema/modules/revisions.ts";
 import { printedCommand } from "../target/printed-command.ts";
 import { answerIn } from "./answer.ts";
 import type { ClusterView } from "./cluster-view.ts";
-import { once } from "./once.ts";
 import type { Plan, PlannedCluster, Remark, TopicStep } from "./steps.ts";
 import type { Wanted } from "./wanted-modules.ts";
 
@@ -80,7 +79,7 @@ export class SchemaPlan {
   }
 
   #outcome(topic: WantedTopic): Promise<SchemaOutcome> {
-    return once(this.#outcomes, topic.name, () => this.#newOutcome(topic));
+    return this.#outcomes.getOrInsertComputed(topic.name, () => this.#newOutcome(topic));
   }
 
   async #newOutcome(topic: WantedTopic): Promise<SchemaOutcome> {
@@ -113,7 +112,7 @@ export class SchemaPlan {
   }
 
   #ownOutcome(topic: WantedTopic): Promise<SchemaOutcome> {
-    return once(this.#own, topic.name, async () => {
+    return this.#own.getOrInsertComputed(topic.name, async () => {
       const schema = topic.definition?.schema;
       if (schema === undefined) return {};
       return this.#admit(topic, await this.#wanted.offersOf(schema, registered(await this.#subject(topic))));
@@ -123,7 +122,7 @@ export class SchemaPlan {
   async #subject({ name: topic, origin: path }: WantedTopic): Promise<Subject> {
     const { registry, rules } = this.#cluster;
     const read = async (): Promise<Version[]> => ((await this.#hasNamespace(topic)) ? registry.versions(topic) : []);
-    return { registry, rules, topic, path, versions: await once(this.#versions, topic, read) };
+    return { registry, rules, topic, path, versions: await this.#versions.getOrInsertComputed(topic, read) };
   }
 
   async #admit(wanted: WantedTopic, offers: Pick<Offers, "producer" | "fallback">): Promise<SchemaOutcome> {

@@ -1,5 +1,4 @@
 import type { Writable } from "node:stream";
-import { deferred } from "@pulsewire/runtime";
 import type { TailedMessage } from "./partition-reader.ts";
 
 export interface MessageOutputOptions {
@@ -25,8 +24,8 @@ export class MessageOutput {
   /** Called with messages whose lines the stream has taken. Set it before the first message. */
   onWritten: ((messages: readonly TailedMessage[]) => void) | undefined;
   readonly #options: MessageOutputOptions;
-  readonly #ended = deferred<void>();
-  readonly #closed = deferred<void>();
+  readonly #ended = Promise.withResolvers<void>();
+  readonly #closed = Promise.withResolvers<void>();
   #text = "";
   #messages: TailedMessage[] = [];
   #writing: Promise<void> | undefined;

@@ -1,4 +1,4 @@
-import { escapeControls, toHex } from "@pulsewire/runtime";
+import { escapeControls } from "@pulsewire/runtime";
 import { fromUtf8, textIn } from "@pulsewire/workbench/messages/bytes";
 import { inPieces } from "@pulsewire/workbench/messages/in-pieces";
 import { compact } from "@pulsewire/workbench/messages/json-source";
@@ -20,7 +20,7 @@ export function valueText(message: SeenMessage): string {
     return oneLine(text.includes("\n") && message.content.kind === "value" ? compact(text) : text);
   const { content } = message;
   if (content.kind === "text") return oneLine(content.text);
-  if (content.kind !== "value") return `0x${toHex(data)}`;
+  if (content.kind !== "value") return `0x${data.toHex()}`;
   return inPieces(typeof content.value === "bigint" ? String(content.value) : jsonOf(content.value), escapeControls);
 }
 
@@ -38,7 +38,7 @@ function oneLine(text: string): string {
 export function detailedText(message: SeenMessage, hasTopic: boolean, { dim, cyan, yellow }: Colors): string {
   const { id, publishTime, sentKey, properties, problem } = message;
   const pairs = Object.entries(properties).map(([name, value]) => `${name}=${value}`);
-  const key = typeof sentKey === "object" ? (textIn(sentKey) ?? `0x${toHex(sentKey)}`) : sentKey;
+  const key = typeof sentKey === "object" ? (textIn(sentKey) ?? `0x${sentKey.toHex()}`) : sentKey;
   return [
     dim(`${localTime(publishTime)}  ${hasTopic ? `${topicText(message.topic)}  ` : ""}${id}`),
     ...(key === undefined ? [] : [cyan(`key=${escapeControls(key)}`)]),

@@ -1,4 +1,4 @@
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { writeNew } from "./read-topics.ts";
 
@@ -14,10 +14,13 @@ it("follows the added partitions of all topics, also after a topic without parti
     getPartitionsForTopic: async (topic) => [`${topic}-partition-0`, `${topic}-partition-1`],
     async createReader({ topic }) {
       const messages = [topic];
-      return { getLastMessageIds: async () => [], readNext: async () => messages.shift() ?? deferred().promise };
+      return {
+        getLastMessageIds: async () => [],
+        readNext: async () => messages.shift() ?? Promise.withResolvers().promise,
+      };
     },
   };
-  const ended = deferred<void>();
+  const ended = Promise.withResolvers<void>();
   const written: string[] = [];
   const output = { ended: ended.promise, add: (message) => void written.push(message) };
   const reading = { client, connectionListeners: new Set() };

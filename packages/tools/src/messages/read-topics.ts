@@ -1,4 +1,4 @@
-import { type Clock, deferred, type Timer } from "@pulsewire/runtime";
+import type { Clock, Timer } from "@pulsewire/runtime";
 import { bookmarkOf, EMPTY, followPartition } from "./follow-partition.ts";
 import type { PartitionStart } from "./last-messages.ts";
 import type { MessageOutput } from "./message-output.ts";
@@ -64,7 +64,7 @@ export async function writeNew(
   output: MessageOutput,
   { reading, clock, topics, onWaiting }: Following,
 ): Promise<void> {
-  const failed = deferred<never>();
+  const failed = Promise.withResolvers<never>();
   const bookmarks = await Promise.all(readers.map((reader) => bookmarkOf(reader, reading)));
   onWaiting();
   const known = new Set([...topics.values()].flat());

@@ -70,8 +70,7 @@ async function readLag(sides: Sides, topics: readonly string[], lastEntries: Map
     if (!connected) lag.disconnected.push(topic);
     // A replicator that has just connected does not know yet how old its first message is.
     const { lastConfirmedEntry, cursors } = await source.topics.internalStats(topic);
-    const last = lastEntries.get(topic) ?? lastConfirmedEntry;
-    lastEntries.set(topic, last);
+    const last = lastEntries.getOrInsert(topic, lastConfirmedEntry);
     const cursor = cursors[replicatorCursorName(targetAlias)];
     if (Object.hasOwn(cursor?.properties ?? {}, COMPACTED_PROGRESS)) lag.hasOld = true;
     const sent = parsePosition(cursor?.markDeletePosition);

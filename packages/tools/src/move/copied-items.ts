@@ -64,7 +64,7 @@ export class CopiedItems {
       this.#before.delete(text);
     }
     if (changes.isDryRun) return;
-    const items = [...new Set([...this.#before, ...this.#now])].map((text) => JSON.parse(text) as CopiedItem);
+    const items = [...this.#before.union(this.#now)].map((text) => JSON.parse(text) as CopiedItem);
     await writeState(source, this.#namespace, { stage: "copying", target: targetAlias, items });
   }
 }

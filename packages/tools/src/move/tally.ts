@@ -11,9 +11,7 @@ export class Tally {
 
   /** @param kind The words before the number, such as "the target lacks". */
   add(kind: string, example: string, count = 1): void {
-    const known = this.#kinds.get(kind);
-    if (known === undefined) this.#kinds.set(kind, { count, example });
-    else known.count += count;
+    this.#kinds.getOrInsert(kind, { count: 0, example }).count += count;
   }
 
   lines(): string[] {

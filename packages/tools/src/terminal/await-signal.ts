@@ -1,5 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
-
 /**
  * Signals that stop the cluster. Windows sends SIGBREAK for Ctrl-Break, and SIGHUP when the user closes the console. On
  * other systems, SIGHUP keeps its default effect, so that `nohup` works.
@@ -9,7 +7,7 @@ const SIGNALS =
 
 /** Waits for the first signal. A second signal ends the process immediately. */
 export function awaitSignal(): { received: Promise<void>; ignore(): void } {
-  const received = deferred<void>();
+  const received = Promise.withResolvers<void>();
   let asked = false;
   const onSignal = (): void => {
     if (asked) process.exit(130);

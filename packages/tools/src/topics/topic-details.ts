@@ -147,8 +147,7 @@ export function consumersOf(partitions: readonly SubscriptionStats[]): ConsumerD
 function sharedRequests(admin: PulsarAdmin): (path: string) => Promise<Response> {
   const open = new Map<string, Promise<unknown>>();
   return async (path) => {
-    const answer = open.get(path) ?? admin.request("GET", path).finally(() => open.delete(path));
-    open.set(path, answer);
+    const answer = open.getOrInsertComputed(path, () => admin.request("GET", path).finally(() => open.delete(path)));
     try {
       return Response.json((await answer) ?? null);
     } catch (error) {

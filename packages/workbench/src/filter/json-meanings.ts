@@ -39,8 +39,7 @@ export class JsonMeanings {
   /** Returns undefined if the field has no logical type, or no raw value of it. */
   of({ schema, data, problem }: SeenMessage): LogicalValue | undefined {
     if (schema?.type !== "JSON" || problem !== undefined) return undefined;
-    if (!this.#described.has(schema)) this.#described.set(schema, describe(schema, this.#path));
-    const described = this.#described.get(schema);
+    const described = this.#described.getOrInsertComputed(schema, () => describe(schema, this.#path));
     const logical = described && logicalTextOf(described.type);
     if (described === undefined || logical === undefined) return undefined;
     // Only the digits tell Java's seconds, such as 1.000000000, from a whole number of ms.

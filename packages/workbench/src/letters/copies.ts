@@ -77,8 +77,7 @@ export class Copies {
     for (const letter of letters) {
       const to = wholeName(letter.source.name) === topic.name ? await this.#ownPartitionOf(letter) : topic;
       await this.#requireSubscription(to);
-      const group = groups.get(to.name) ?? { to, originals: new Map() };
-      groups.set(to.name, group);
+      const group = groups.getOrInsertComputed(to.name, () => ({ to, originals: new Map() }));
       const copy = this.#copyOf(letter);
       group.originals.set(copy.schema === null ? { ...copy, schema: await this.#schemas.of(letter) } : copy, letter);
     }

@@ -79,15 +79,12 @@ export class LetterSchemas {
   }
 
   #versionsOf(source: TopicRef): Promise<StoredSchema[]> {
-    const loading = this.#versions.get(source.name) ?? schemasOf(this.#cluster, source);
-    this.#versions.set(source.name, loading);
-    return loading;
+    return this.#versions.getOrInsertComputed(source.name, () => schemasOf(this.#cluster, source));
   }
 
   #shared(source: TopicRef, version: number | undefined, schema: SchemaInfo | null): SchemaInfo | null {
     const key = `${wholeName(source.name)} ${version}`;
-    if (!this.#schemas.has(key)) this.#schemas.set(key, schema);
-    return this.#schemas.get(key) ?? null;
+    return this.#schemas.getOrInsert(key, schema) ?? null;
   }
 
   /** Reads the first message of the original's entry, because all messages of a batch have the same schema. */

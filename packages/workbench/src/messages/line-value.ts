@@ -1,6 +1,5 @@
 // Reads the value of a line in the notation that it was written in. Earlier versions exported decimals as hexadecimal
 // bytes, so "1250" in one of their lines means 46.88, and in any other line 1250.00.
-import { toBase64 } from "@pulsewire/runtime/base64";
 import { isUnedited, type MessageLine } from "./line-parser.ts";
 import type { Encoded, ValueCodec } from "./value-codec.ts";
 
@@ -55,5 +54,5 @@ function attempt<T>(action: () => T): T | Error {
 }
 
 function bytesOf({ data, key }: Encoded): string {
-  return [data, key].map((part) => part && toBase64(part)).join();
+  return [data, key].map((part) => part?.toBase64()).join();
 }

@@ -1,5 +1,4 @@
 import type { SchemaInfo } from "@pulsewire/client";
-import { toBase64 } from "@pulsewire/runtime/base64";
 import { wholeName } from "../topics/topic-name.ts";
 import { fromUtf8, isPlainText, toUtf8 } from "./bytes.ts";
 import { inPieces } from "./in-pieces.ts";
@@ -61,14 +60,14 @@ export class LineWriter {
     line += this.#origin.members;
     if (eventTime !== 0) line += `,"eventTime":${eventTime}`;
     if (typeof sentKey === "string") line += `,"key":${safe(JSON.stringify(sentKey))}`;
-    else if (sentKey !== undefined) line += `,"keyBase64":"${toBase64(sentKey)}"`;
-    if (orderingKey !== undefined) line += `,"orderingKey":"${toBase64(orderingKey)}"`;
+    else if (sentKey !== undefined) line += `,"keyBase64":"${sentKey.toBase64()}"`;
+    if (orderingKey !== undefined) line += `,"orderingKey":"${orderingKey.toBase64()}"`;
     for (const _ in properties) {
       line += `,"properties":${safe(JSON.stringify(properties))}`;
       break;
     }
     const gap = MessageView.gapOf(message);
-    if (gap === "encrypted") return `${line},"encrypted":true,"base64":"${toBase64(message.data)}"}`;
+    if (gap === "encrypted") return `${line},"encrypted":true,"base64":"${message.data.toBase64()}"}`;
     line += gap === "nothing" ? ',"value":null' : payloadMembers(message, schema.codec);
     const { member } = schema;
     schema.member = schema.later;
@@ -114,12 +113,12 @@ function payloadMembers({ data, sentKey, schema }: SeenMessage, codec: ValueCode
         : codec.toJson(data, typeof sentKey === "string" && !codec.isText ? toUtf8(sentKey) : (sentKey as Uint8Array));
   } catch (error) {
     const problem = schema === undefined ? "" : `,"error":${safe(JSON.stringify((error as Error).message))}`;
-    return `,"base64":"${toBase64(data)}"${problem}`;
+    return `,"base64":"${data.toBase64()}"${problem}`;
   }
   // Without a schema or with STRING, a string stands for its text, so escapes change nothing.
   if (codec.isText && schema?.type !== "JSON" && source[0] === '"') return `,"value":${safe(source)}`;
   if (codec.isText && standsAlone(source) && fits(source, schema, codec)) return `,"value":${source}`;
-  return `,"value":${safe(codec.isText || UNSAFE.test(source) ? compact(source) : source)},"base64":"${toBase64(data)}"`;
+  return `,"value":${safe(codec.isText || UNSAFE.test(source) ? compact(source) : source)},"base64":"${data.toBase64()}"`;
 }
 
 /** Returns whether JSON can be its own payload in a line. Beside `base64`, a sender notices if jq has rounded a number. */

@@ -1,5 +1,4 @@
 import type { Schema, SchemaFormat } from "@pulsewire/client";
-import { toBase64 } from "@pulsewire/runtime/base64";
 import { LogicalValue, SECOND_NANOS } from "@pulsewire/schemas";
 
 /** The client's code for Protobuf. It is large, so pages and commands load it on demand. */
@@ -45,7 +44,7 @@ export function protobufFormat(
 
 /** @param standard Returns the same part in Protobuf's JSON, which tells a `Timestamp` from a `Duration`. */
 function shown(value: unknown, standard: () => unknown): unknown {
-  if (value instanceof Uint8Array) return toBase64(value);
+  if (value instanceof Uint8Array) return value.toBase64();
   if (typeof value !== "object" || value === null) return value;
   const part = (item: unknown, key: string | number): unknown =>
     shown(item, () => (standard() as Record<string, unknown> | undefined)?.[key]);

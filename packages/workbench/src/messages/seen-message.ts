@@ -1,5 +1,4 @@
 import type { GenericRecord, Message, Schema, SchemaInfo } from "@pulsewire/client";
-import { toHex } from "@pulsewire/runtime/hex";
 import { jsonForm, LogicalValue, parseValue } from "@pulsewire/schemas";
 import { fromBase64, textIn } from "./bytes.ts";
 
@@ -235,7 +234,7 @@ function isNested(value: unknown, depth: number): boolean {
 export function jsonOf(value: unknown, indent?: number): string {
   function shown(this: Record<string, unknown>, name: string, part: unknown): unknown {
     // Node's `Buffer` has already converted itself to an object with an array.
-    if (this[name] instanceof Uint8Array) return toHex(this[name]);
+    if (this[name] instanceof Uint8Array) return this[name].toHex();
     return part instanceof Map ? Object.fromEntries(part) : jsonForm(part);
   }
   return JSON.stringify(value, shown, indent) ?? String(value);
@@ -251,7 +250,7 @@ export function textOf({ content, data }: Pick<SeenMessage, "content" | "data">)
     case "nothing":
       return "";
     default:
-      return toHex(data.subarray(0, 200));
+      return data.subarray(0, 200).toHex();
   }
 }
 

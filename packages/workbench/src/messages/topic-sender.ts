@@ -155,9 +155,7 @@ export class TopicSender implements AsyncDisposable {
   }
 
   #schemaOf(info: SchemaInfo): Schema<Uint8Array> {
-    const schema = this.#schemas.get(info) ?? rawSchema(info);
-    this.#schemas.set(info, schema);
-    return schema;
+    return this.#schemas.getOrInsertComputed(info, () => rawSchema(info));
   }
 
   #until(pendingMax: number): Promise<void> | undefined {

@@ -1,5 +1,5 @@
 import type { Schema, SchemaInfo, SchemaTypeName } from "@pulsewire/client";
-import { fromHex, isHex, toHex } from "@pulsewire/runtime/hex";
+import { isHex } from "@pulsewire/runtime/hex";
 import {
   type AvroType,
   decodeAvro,
@@ -266,8 +266,11 @@ function joinedCodec(schema: Schema<{ key: string | null; value: string | null }
 }
 
 /** Bytes in a pair, which are written as those of Avro. */
-const HEXADECIMAL: ValueCodec = binaryCodec(toHex, (source) => {
-  const text = source.slice(1, -1);
-  if (source[0] !== '"' || !isHex(text)) throw new TypeError("bytes must be hexadecimal");
-  return fromHex(text);
-});
+const HEXADECIMAL: ValueCodec = binaryCodec(
+  (bytes) => bytes.toHex(),
+  (source) => {
+    const text = source.slice(1, -1);
+    if (source[0] !== '"' || !isHex(text)) throw new TypeError("bytes must be hexadecimal");
+    return Uint8Array.fromHex(text);
+  },
+);

@@ -93,7 +93,7 @@ export function sumOf<T>(items: Iterable<T>, of: (item: T) => number): number {
 export function subscriptionsOf({ parts }: Pick<TopicContents, "parts">): Map<string, SubscriptionStats[]> {
   const all = new Map<string, SubscriptionStats[]>();
   for (const [name, stats] of parts.flatMap((part) => [...subscriptionsIn(part.stats)])) {
-    if (all.get(name)?.push(stats) === undefined) all.set(name, [stats]);
+    all.getOrInsert(name, []).push(stats);
   }
   return all;
 }

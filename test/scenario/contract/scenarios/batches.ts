@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect } from "vitest";
 import { limitsOf } from "../../../interop/client/broker-limits.ts";
 import type { SetUp } from "../broker.ts";
@@ -90,7 +89,7 @@ export const BATCHES: readonly Scenario[] = [
     applies: isTransactional,
     async play(scene) {
       const results = await scene.create("-results");
-      const unloaded = deferred<void>();
+      const unloaded = Promise.withResolvers<void>();
       await scene.send("1");
       await scene.start({ type: "Failover", run: { transaction: true } }, async ({ transaction }) => {
         await scene.client.send(results, `${scene.attempts.length}`, { transaction });

@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect } from "vitest";
 import { SUBSCRIPTION } from "../drivers/driver.ts";
 import { NEVER_MS } from "../scene.ts";
@@ -11,7 +10,7 @@ export const CHANGES: readonly Scenario[] = [
       dependsOnOrder: true,
       applies: ({ has }) => has("holdsKey"),
       async play(scene) {
-        const rewound = deferred<void>();
+        const rewound = Promise.withResolvers<void>();
         await scene.admin.subscriptions.create(scene.topic, "archive", "earliest");
         await scene.start({ type }, ({ text }) => text === "3" && rewound.promise);
         await scene.send("12");
@@ -30,7 +29,7 @@ export const CHANGES: readonly Scenario[] = [
     name: "ends a key with its newest message after an unload in the middle of a batch",
     dependsOnOrder: true,
     async play(scene) {
-      const unloaded = deferred<void>();
+      const unloaded = Promise.withResolvers<void>();
       await scene.sendBatch("123");
       await scene.start({}, ({ text }) => text === "2" && unloaded.promise);
       await scene.untilDone("1");
@@ -45,7 +44,7 @@ export const CHANGES: readonly Scenario[] = [
     dependsOnOrder: true,
     applies: ({ has }) => has("holdsKey"),
     async play(scene) {
-      const unloaded = deferred<void>();
+      const unloaded = Promise.withResolvers<void>();
       await scene.sendBatch("123");
       await scene.start({ retryMs: NEVER_MS }, ({ text }) => failIf(text === "3"));
       await scene.until(() => scene.attemptsOf("3").length === 1);
@@ -91,7 +90,7 @@ export const CHANGES: readonly Scenario[] = [
     dependsOnOrder: true,
     applies: ({ has }) => has("drains"),
     async play(scene) {
-      const draining = deferred<void>();
+      const draining = Promise.withResolvers<void>();
       await scene.sendBatch("123");
       await scene.sendBatch("45");
       await scene.start({}, ({ text }) => text === "2" && draining.promise);

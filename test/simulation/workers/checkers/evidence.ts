@@ -137,13 +137,7 @@ export function isInSharedBatch(history: WorkerHistory, { job, startMs }: Attemp
 
 /** Returns the values of each group, in their order. */
 export function groups<T>(values: readonly T[], keyOf: (value: T) => unknown): T[][] {
-  const found = new Map<unknown, T[]>();
-  for (const value of values) {
-    const group = found.get(keyOf(value)) ?? [];
-    group.push(value);
-    found.set(keyOf(value), group);
-  }
-  return [...found.values()];
+  return [...Map.groupBy(values, (value) => keyOf(value)).values()];
 }
 
 /** Returns each value with its successor. */

@@ -1,5 +1,4 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { UnavailableError } from "../../errors/unavailable-error.ts";
 import { acks, raise, redelivered, start, take } from "../../testing/consumer-fixture.ts";
@@ -132,7 +131,7 @@ describe("a due message of a batch", () => {
     ["a minute has passed", 60_100, false, ["a", "b"]],
   ])("is requested once %s", async (_, ms, ends, texts) => {
     const f = await start(SHARED);
-    const gate = deferred();
+    const gate = Promise.withResolvers();
     await running(f, (message) => (message.text() === "a" ? raise() : gate.promise));
     await deliver(f, { entryId: 0, texts }, ms - 100);
     expect(redelivered(f)).toEqual([]);

@@ -1,4 +1,4 @@
-import { type Deferred, deferred, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { TimeLimit, type Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../context/client-context.ts";
 import { TimeoutError } from "../../errors/errors.ts";
 import type { Outage } from "../../errors/outage.ts";
@@ -17,7 +17,7 @@ interface ProbeParts extends Required<CircuitBreakerOptions> {
 }
 
 interface ProbeCall {
-  readonly answer: Deferred<Outage | undefined>;
+  readonly answer: PromiseWithResolvers<Outage | undefined>;
   readonly controller: AbortController;
   readonly limit: Timer;
 }
@@ -27,7 +27,7 @@ export class OutageProbe {
   readonly #parts: ProbeParts;
   #running: ProbeCall | undefined;
   /** For the failures since the running call has started. Its success says nothing about them. */
-  #next: Deferred<Outage | undefined> | undefined;
+  #next: PromiseWithResolvers<Outage | undefined> | undefined;
 
   constructor(parts: ProbeParts) {
     this.#parts = parts;
@@ -39,7 +39,7 @@ export class OutageProbe {
 
   /** Resolves with `undefined` once a call that starts from now on has succeeded. Never rejects. */
   ask(): Promise<Outage | undefined> {
-    this.#next ??= deferred();
+    this.#next ??= Promise.withResolvers();
     const { promise } = this.#next;
     this.#startNext();
     return promise;

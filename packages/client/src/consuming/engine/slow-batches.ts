@@ -56,11 +56,13 @@ export class SlowBatches {
     const nowMs = this.#context.runtime.clock.monotonicMs();
     // Copies of an entry share this object.
     const { started } = entry;
-    let spent = this.#spent.get(started);
-    if (spent === undefined) {
-      spent = { sinceMs: nowMs, running: 0, calls: 0, busyMs: 0, callsMs: 0 };
-      this.#spent.set(started, spent);
-    }
+    const spent = this.#spent.getOrInsertComputed(started, () => ({
+      sinceMs: nowMs,
+      running: 0,
+      calls: 0,
+      busyMs: 0,
+      callsMs: 0,
+    }));
     if (spent.running > 0) spent.busyMs += nowMs - spent.sinceMs;
     spent.callsMs += spent.running * (nowMs - spent.sinceMs);
     spent.sinceMs = nowMs;

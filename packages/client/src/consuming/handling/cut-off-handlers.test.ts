@@ -1,5 +1,4 @@
 import { CommandType, encodeBatch, ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { acks, start } from "../../testing/consumer-fixture.ts";
 import { isSettled } from "../../testing/fixture.ts";
@@ -48,7 +47,7 @@ describe("the deadline of a consumer's drain", () => {
 describe("a close after the deletion of one of two topics", () => {
   it("aborts only the handler of the deleted topic, and acknowledges the other message", async () => {
     const f = await start({ ...UNGROUPED, topic: undefined, topics: ["gone", "kept"] });
-    const work = deferred();
+    const work = Promise.withResolvers();
     const signals = [];
     void f.consumer.run((_, { signal }) => signals.push(signal) && work.promise, { concurrency: 2 });
     const subscribed = f.broker.of(CommandType.SUBSCRIBE);
@@ -70,7 +69,7 @@ describe("a close after the deletion of one of two topics", () => {
 
 it("reports the failure of a handler whose subscription is gone, if no close has aborted it", async () => {
   const f = await start({ ...UNGROUPED, topic: undefined, topics: ["gone", "kept"] });
-  const work = deferred();
+  const work = Promise.withResolvers();
   const onError = vi.fn();
   void f.consumer.run(() => work.promise, { onError });
   const [{ consumerId }] = f.broker.of(CommandType.SUBSCRIBE);
@@ -99,7 +98,7 @@ it("a batch handler that exceeds its time limit has its signal aborted, and ackn
 
 it("a drain does not wait for the rest of a batch that stays behind a failed message", async () => {
   const f = await start({ ...UNGROUPED, batchIndexAckEnabled: false });
-  const work = deferred();
+  const work = Promise.withResolvers();
   const started = [];
   void f.consumer.run((message) => started.push(message.text()) && work.promise, { orderedByKey: true });
   const messages = [..."ab"].map((text) => ({

@@ -1,6 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { CommandType } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { FullClient } from "../../client.ts";
@@ -70,7 +69,7 @@ describe.each(WAYS)("the application's code in %s", (way) => {
     });
     const client = new FullClient({ serviceUrl: broker.url }, { ...runtime, clock: busy });
     const callsByTurn = new Map<number, number>();
-    const done = deferred<void>();
+    const done = Promise.withResolvers<void>();
     await consume(client, way, async () => {
       workedMs += 25;
       callsByTurn.set(turns, (callsByTurn.get(turns) ?? 0) + 1);
@@ -91,7 +90,7 @@ describe.each(["run", "listener"] as const)("a handler of %s", (way) => {
     ["client.close({ drain: true })", async (_, client) => client.close({ drain: true })],
   ])("can await %s without waiting for itself", async (_, close) => {
     const { client, broker, settle } = await startFixture();
-    const closed = deferred<void>();
+    const closed = Promise.withResolvers<void>();
     await consume(client, way, async (_message, consumer) => {
       await new Promise<void>(nodeClock.soon);
       await close(consumer, client);
@@ -106,7 +105,7 @@ describe.each(["run", "listener"] as const)("a handler of %s", (way) => {
 
 it("a handler that awaits close still waits for the other handlers", async () => {
   const f = await start({ acknowledgmentGroupTimeMs: 0 });
-  const [gate, closed] = [deferred<void>(), deferred<void>()];
+  const [gate, closed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const handler = async (message: Message): Promise<void> => {
     if (message.text() === "slow") return gate.promise;
     await undefined;
@@ -195,7 +194,7 @@ it("a late negative acknowledgement does not fail the next attempt, or an acknow
 
 it("a handler that closes its consumer at once lets the other handlers finish", async () => {
   const f = await start({ acknowledgmentGroupTimeMs: 0 });
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   const running = f.consumer.run((m) => (m.text() === "slow" ? gate.promise : f.consumer.close()), { concurrency: 2 });
   f.broker.deliver({ entryId: 0, texts: ["slow"] });
   f.broker.deliver({ entryId: 1, texts: ["closes"] });
@@ -246,7 +245,7 @@ it("a message keeps its delay and its attempts if its batch is redelivered while
 describe("while the first attempts of run are in progress", () => {
   async function running() {
     const f = await start({ type: "Shared", acknowledgmentGroupTimeMs: 0, negativeAckRedeliveryDelayMs: 10 });
-    const [gate, started] = [deferred<void>(), [] as Message[]];
+    const [gate, started] = [Promise.withResolvers<void>(), [] as Message[]];
     void f.consumer.run((message) => (started.push(message) > 0 ? gate.promise : undefined), { concurrency: 3 });
     await f.clock.advance(1000);
     for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: [`m${entryId}`] });

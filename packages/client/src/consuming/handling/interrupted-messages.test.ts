@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { Message } from "../../messages/message.ts";
 import { MessageId } from "../../messages/message-id.ts";
@@ -10,9 +9,11 @@ import type { ConsumerOptions } from "../options/consumer-options.ts";
 const SHARED = { type: "Shared", acknowledgmentGroupTimeMs: 0, negativeAckRedeliveryDelayMs: 100 } as const;
 
 /** Loses the connection while the first message is being processed. The broker then delivers the message again. */
-async function interrupted(options: Partial<ConsumerOptions> = {}): Promise<WithConsumer & { gate: Deferred<void> }> {
+async function interrupted(
+  options: Partial<ConsumerOptions> = {},
+): Promise<WithConsumer & { gate: PromiseWithResolvers<void> }> {
   const f = await start({ ...SHARED, ...options });
-  return { ...f, gate: deferred<void>() };
+  return { ...f, gate: Promise.withResolvers<void>() };
 }
 
 async function reconnectDuringFirst(f: WithConsumer): Promise<void> {
@@ -64,7 +65,7 @@ describe("a message that is redelivered while consumer.run processes it", () => 
 
 it("a batch returns to the broker once its handlers have finished and all its failed messages are due", async () => {
   const f = await start(SHARED);
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   const started: string[] = [];
   void f.consumer.run(async (message) => {
     if (started.push(message.text()) === 2) await gate.promise;
@@ -94,7 +95,7 @@ it.each<[string, (message: Message, consumer: Consumer, gate: Promise<void>) => 
   ],
 ])("a message listener that %s receives the message again after a reconnect", async (_how, work) => {
   const started: string[] = [];
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   const messageListener = (message: Message, consumer: unknown): Promise<void> => {
     started.push(message.text());
     return work(message, consumer as Consumer, gate.promise);
@@ -110,7 +111,7 @@ it.each<[string, (message: Message, consumer: Consumer, gate: Promise<void>) => 
 
 it("a handler that fails while the consumer drains does not delay closing", async () => {
   const f = await start({ type: "Key_Shared" });
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   void f.consumer.run(() => gate.promise.then(raise));
   await f.settle();
   f.broker.deliver({ entryId: 0, texts: ["a"] });
@@ -124,7 +125,7 @@ it("a handler that fails while the consumer drains does not delay closing", asyn
 it("a message whose handler fails after run was stopped keeps its delay in the next run", async () => {
   const f = await start({ type: "Exclusive", negativeAckRedeliveryDelayMs: 5000 });
   const stopping = new AbortController();
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   const first = f.consumer.run(() => gate.promise.then(raise), { signal: stopping.signal });
   await f.settle();
   f.broker.deliver({ entryId: 0, texts: ["a"] });
@@ -171,7 +172,7 @@ it.each([
 
 it("a message that is being processed during a seek is processed again", async () => {
   const f = await start({ type: "Exclusive" });
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   const started: string[] = [];
   void f.consumer.run((message) => (started.push(message.text()) === 1 ? gate.promise : undefined), { concurrency: 2 });
   await f.settle();

@@ -1,5 +1,4 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { MessageId } from "../../messages/message-id.ts";
 import { acknowledging, messages$ } from "../../rxjs/index.ts";
@@ -76,7 +75,7 @@ describe.each(Object.keys(ENDINGS))("%s", (ending) => {
       },
     ],
   ])("still waits for %s that uses no signal", async (_, startWith) => {
-    const work = deferred<void>();
+    const work = Promise.withResolvers<void>();
     const f = await startWith(() => work.promise);
     await deliver(f);
     const isEnded = await end(f);
@@ -97,7 +96,7 @@ describe.each(["before", "during"])("if the topic is deleted %s a drain, the dra
 
   it.each(["run", "runBatches"])("ends as soon as the handler of %s returns", async (call) => {
     const f = await start();
-    const work = deferred<void>();
+    const work = Promise.withResolvers<void>();
     f.consumer[call](() => work.promise).catch(() => undefined);
     await deliver(f);
     const isEnded = await drain(f);
@@ -142,7 +141,7 @@ describe("unsubscribe", () => {
 
   it.each(["run", "runBatches"])("keeps the signal of a handler of %s that awaits it", async (call) => {
     const f = await start();
-    const work = deferred<void>();
+    const work = Promise.withResolvers<void>();
     const signals: AbortSignal[] = [];
     const running = f.consumer[call](async (_, { signal }) => {
       await f.consumer.unsubscribe();
@@ -158,7 +157,7 @@ describe("unsubscribe", () => {
 
   it("does not log that the subscription resumes after a slow handler", async () => {
     const f = await start();
-    const work = deferred<void>();
+    const work = Promise.withResolvers<void>();
     const running = f.consumer.run(() => work.promise);
     await deliver(f);
     await f.clock.advance(12_000);
@@ -191,7 +190,7 @@ describe("a close keeps the signal", () => {
 
   it("of a batch that also has a message of a topic that still exists", async () => {
     const f = await start({ topic: undefined, topics: ["gone", "kept"] });
-    const work = deferred<void>();
+    const work = Promise.withResolvers<void>();
     const calls: [number, AbortSignal][] = [];
     const handler = (messages, { signal }) => {
       calls.push([messages.length, signal]);

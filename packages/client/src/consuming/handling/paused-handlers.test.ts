@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { UnavailableError } from "../../errors/unavailable-error.ts";
 import { acknowledging, messages$ } from "../../rxjs/index.ts";
@@ -11,7 +10,7 @@ it.each([
   ["acknowledging", (consumer, handle) => messages$(consumer).pipe(acknowledging(handle)).subscribe()],
 ])("%s starts no queued message during a pause, and continues in order", async (_, use) => {
   const f = await start(OPTIONS);
-  const work = deferred();
+  const work = Promise.withResolvers();
   const started = [];
   use(f.consumer, (message) => started.push(message.text()) && work.promise);
   f.broker.deliver({ entryId: 0, texts: ["a", "b", "c"] });
@@ -30,7 +29,7 @@ it("a drain starts no message during an outage, although the rest of its batch w
   const started = [];
   const handle = async (message) => {
     started.push(message.text());
-    if (message.text() === "slow") await deferred().promise;
+    if (message.text() === "slow") await Promise.withResolvers().promise;
     if (message.text() === "a") throw new UnavailableError("on purpose", { retryAfterMs: 1000 });
   };
   void f.consumer.run(handle, { concurrency: 2 });

@@ -1,5 +1,4 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { Message } from "../../messages/message.ts";
 import { acks, raise, redelivered, start, type WithConsumer } from "../../testing/consumer-fixture.ts";
@@ -12,11 +11,11 @@ const SHARED: Partial<ConsumerOptions> = { type: "Shared", acknowledgmentGroupTi
 
 /** A handler that records its messages and finishes them when the test says so. */
 function gates() {
-  const open = new Map<string, ReturnType<typeof deferred<void>>>();
+  const open = new Map<string, PromiseWithResolvers<void>>();
   const started: string[] = [];
   const contexts: HandlerContext[] = [];
   const handler = (message: Message, context: HandlerContext): Promise<void> => {
-    const gate = deferred<void>();
+    const gate = Promise.withResolvers<void>();
     started.push(message.text());
     contexts.push(context);
     open.set(message.text(), gate);

@@ -1,6 +1,5 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
 import { murmur3Hash } from "@pulsewire/protocol";
-import { type Deferred, deferred, fromBase64 } from "@pulsewire/runtime";
 import { TimeoutError } from "../../errors/errors.ts";
 import type { ChunkPlace, MessageId } from "../../messages/message-id.ts";
 import type { StickyPolicy } from "../options/key-shared-policy.ts";
@@ -56,9 +55,9 @@ export class TopicEnd {
   readonly #parts: TopicEndParts;
   /** The last message of the topic when a reader had read all messages. */
   #readUpTo: MessageId | undefined;
-  #reported: Deferred<boolean> = deferred();
+  #reported: PromiseWithResolvers<boolean> = Promise.withResolvers();
   /** Set while a call waits for the next entry. */
-  #progress: Deferred<boolean> | undefined;
+  #progress: PromiseWithResolvers<boolean> | undefined;
   #scanning: Promise<void> | undefined;
   /** An entry that may be in the reader's hash ranges, so that the reader waits for it. */
   #expected: { readonly place: ChunkPlace; readonly isCertain: boolean } | undefined;
@@ -111,7 +110,7 @@ export class TopicEnd {
     this.#readUpTo = undefined;
     this.#expected = undefined;
     this.#reported.resolve(false);
-    this.#reported = deferred();
+    this.#reported = Promise.withResolvers();
     this.onProgress();
   }
 
@@ -158,7 +157,7 @@ export class TopicEnd {
   /** Resolves with whether an entry arrives soon. */
   #nextEntry(): Promise<boolean> {
     const { context, topic } = this.#scope;
-    this.#progress ??= deferred();
+    this.#progress ??= Promise.withResolvers();
     const late = (): TimeoutError => new TimeoutError(`${topic}: no entry arrived`);
     return context.waits.bounded(this.#progress.promise, QUIET_MS, late).catch(() => false);
   }
@@ -212,7 +211,7 @@ function hashesOf(metadata: Decoded<MessageMetadata>): number[] {
 
 function decoded(base64: string): Uint8Array[] {
   try {
-    return [fromBase64(base64)];
+    return [Uint8Array.fromBase64(base64)];
   } catch {
     // Brokers hash the text of a key that is not valid base64.
     return [];

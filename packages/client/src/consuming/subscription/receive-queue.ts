@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, Ring, TimeLimit, type Timer } from "@pulsewire/runtime";
+import { type Clock, Ring, TimeLimit, type Timer } from "@pulsewire/runtime";
 import { timedOut } from "../../connection/disconnection.ts";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import type { Turn } from "../../context/turn.ts";
@@ -19,10 +19,10 @@ const BACKLOG_CHECK_MS = 50;
 /** Time in ms without a message after which the rest of a backlog probably belongs to other consumers. */
 const QUIET_MS = 1000;
 
-type Waiter = Deferred<ReceivedMessage>;
+type Waiter = PromiseWithResolvers<ReceivedMessage>;
 
 interface BatchWaiter {
-  readonly answer: Deferred<ReceivedMessage[]>;
+  readonly answer: PromiseWithResolvers<ReceivedMessage[]>;
   readonly policy: ResolvedBatchPolicy;
   timer: Timer | undefined;
 }
@@ -199,7 +199,7 @@ export class ReceiveQueue {
     if (message !== undefined) return Promise.resolve(message);
     const hasMessage = this.#messages.length > this.#waiters.size;
     if (!hasMessage && this.#ending !== undefined) return this.#options.pace.reject(forCaller(this.#ending));
-    const waiter: Waiter = deferred();
+    const waiter: Waiter = Promise.withResolvers();
     this.#waiters.add(waiter);
     if (!hasMessage) this.#options.source.demand();
     if (timeoutMs === undefined && signal === undefined) return waiter.promise;
@@ -214,7 +214,7 @@ export class ReceiveQueue {
   batchReceive(policy: ResolvedBatchPolicy): Promise<ReceivedMessage[]> {
     const ended = this.#ended ?? (this.#messages.length === 0 ? this.#ending : undefined);
     if (ended !== undefined) return Promise.reject(forCaller(ended));
-    const waiter: BatchWaiter = { answer: deferred<ReceivedMessage[]>(), policy, timer: undefined };
+    const waiter: BatchWaiter = { answer: Promise.withResolvers<ReceivedMessage[]>(), policy, timer: undefined };
     this.#batchWaiters.push(waiter);
     if (policy.timeoutMs > 0) {
       waiter.timer = this.#options.clock.setTimer(policy.timeoutMs, () => this.#serveBatch(waiter));

@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { PulsarError } from "../../errors/errors.ts";
 
 /** The producer of one partition or segment. */
@@ -22,7 +21,7 @@ export class ExclusiveAccess {
   /** Whether the broker's last answer to each member has granted access. */
   readonly #members = new Map<AccessMember, boolean>();
   #first: AccessMember | undefined;
-  #changed: Deferred<void> = deferred();
+  #changed: PromiseWithResolvers<void> = Promise.withResolvers();
   #fenced: PulsarError | undefined;
 
   /** Throws if the producer was fenced, because it must not take new partitions either. */
@@ -60,6 +59,6 @@ export class ExclusiveAccess {
     this.#first = first;
     for (const member of [...this.#members.keys()]) if (!this.mayHold(member)) member.standBack();
     this.#changed.resolve();
-    this.#changed = deferred();
+    this.#changed = Promise.withResolvers();
   }
 }

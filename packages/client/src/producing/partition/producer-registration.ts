@@ -5,8 +5,7 @@ import {
   ProducerAccessMode,
 } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
-import type { Logger } from "@pulsewire/runtime";
-import { deferred, type Timer } from "@pulsewire/runtime";
+import type { Logger, Timer } from "@pulsewire/runtime";
 import { canFence, isPulsar2 } from "../../connection/broker-abilities.ts";
 import type { Connection } from "../../connection/connection.ts";
 import type { ProducerHandler } from "../../connection/handlers.ts";
@@ -136,7 +135,7 @@ export class ProducerRegistration {
   async #ask(connection: Connection, handler: ProducerHandler, info: SchemaInfo | undefined): Promise<Command> {
     const topic = this.#topic;
     const body = this.#command(info);
-    const left = deferred<never>();
+    const left = Promise.withResolvers<never>();
     const leave = (): void => {
       if (this.#leaveQueue !== leave) return;
       void this.withdraw(connection);

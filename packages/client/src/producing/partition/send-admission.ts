@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, Ring, type TimeLimit } from "@pulsewire/runtime";
+import { type Clock, Ring, type TimeLimit } from "@pulsewire/runtime";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import type { MemoryLimit, MemoryWaiter } from "../../context/memory-limit.ts";
 import type { UnsettledMessages } from "../../context/unsettled-messages.ts";
@@ -15,8 +15,14 @@ import type { PayloadPool } from "./payload-pool.ts";
 
 /** A send that waits for room or for its partition, or a flush that waits for earlier sends. */
 type Waiting =
-  | { kind: "send"; message: ProducerMessage; payload: Uint8Array; id: Deferred<MessageId>; sinceMs: number }
-  | { kind: "flush"; admitted: Deferred<void> };
+  | {
+      kind: "send";
+      message: ProducerMessage;
+      payload: Uint8Array;
+      id: PromiseWithResolvers<MessageId>;
+      sinceMs: number;
+    }
+  | { kind: "flush"; admitted: PromiseWithResolvers<void> };
 
 type Refusal = "ProducerQueueIsFull" | "MemoryBufferIsFull";
 
@@ -138,7 +144,7 @@ export class SendAdmission implements MemoryWaiter {
   whenAdmitted(): Promise<void> | undefined {
     const last = this.#waiting.length > 0 ? this.#waiting : this.#early;
     if (last === undefined || last.length === 0) return undefined;
-    const admitted = deferred<void>();
+    const admitted = Promise.withResolvers<void>();
     last.push({ kind: "flush", admitted });
     return admitted.promise;
   }
@@ -215,7 +221,7 @@ export class SendAdmission implements MemoryWaiter {
 
   #keep(line: Ring<Waiting>, message: ProducerMessage, given: Uint8Array, waitedMs: number): Promise<MessageId> {
     const { payloads, limit, counted } = this.#options;
-    const id = deferred<MessageId>();
+    const id = Promise.withResolvers<MessageId>();
     line.push({ kind: "send", message, payload: payloads.keep(message, given), id, sinceMs: limit.add(waitedMs) });
     return counted?.track(id.promise) ?? id.promise;
   }
@@ -269,7 +275,7 @@ export class SendAdmission implements MemoryWaiter {
   }
 }
 
-function refuse(id: Deferred<MessageId>, error: PulsarError): void {
+function refuse(id: PromiseWithResolvers<MessageId>, error: PulsarError): void {
   id.resolve(failure(notStored(error)));
 }
 

@@ -29,7 +29,7 @@ export interface SchemaChoice extends JsonSchemaOptions {
 async function textOf(file: File): Promise<string> {
   if (file.size > SIZE_MAX_MB * 2 ** 20) throw new UsageError(`${file.name} is larger than ${SIZE_MAX_MB} MB`);
   try {
-    return decodeText(new Uint8Array(await file.arrayBuffer()), file.name);
+    return decodeText(await file.bytes(), file.name);
   } catch (cause) {
     throw new UsageError((cause as Error).message, { cause });
   }

@@ -39,13 +39,11 @@ type Subject = Pick<SeenMessage, "topic" | "ledgerId" | "entryId" | "batchIndex"
 export function messageStates(progress: Progress, subscription: string): (message: Subject) => MessageState {
   const parsed = new Map<CursorStats, ReturnType<typeof knownStates>>();
   const entryState = (cursor: CursorStats, position: Position): EntryState | undefined => {
-    if (!parsed.has(cursor)) parsed.set(cursor, knownStates(cursor));
-    return parsed.get(cursor)?.(position);
+    return parsed.getOrInsertComputed(cursor, knownStates)?.(position);
   };
   const openness = new Map<Stretch | undefined, ReturnType<typeof opennessIn>>();
   const isOpen = ({ stretch, position }: FoundLetter): boolean => {
-    const isOpenThere = openness.get(stretch) ?? opennessIn(stretch);
-    openness.set(stretch, isOpenThere);
+    const isOpenThere = openness.getOrInsertComputed(stretch, () => opennessIn(stretch));
     return isOpenThere(position);
   };
   return (message) => {

@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { fromBase64 } from "../../kit/base64.ts";
 import { createSeededRandom } from "../../memory/seeded-random.ts";
 import type { Random } from "../../random.ts";
 import { lz4Compress, lz4Decompress } from "../lz4-block.ts";
@@ -54,7 +53,7 @@ describe.each(formats)("$name in WebAssembly", ({ name, create, plain, reference
   const codec = create();
 
   it("decompresses a block of another implementation, and compresses about as well", () => {
-    const block = fromBase64(reference);
+    const block = Uint8Array.fromBase64(reference);
     expect(codec.decompress(block, SAMPLE.length)).toEqual(SAMPLE);
     expect(codec.compress(SAMPLE).length).toBeLessThan(block.length * 1.1);
   });

@@ -14,10 +14,9 @@ export function intersection(parts: readonly Shape[]): Shape {
     if (a === b || b.kind === "any") return a;
     if (a.kind === "any") return b;
     if (depth === DEPTH_MAX) return HIDDEN;
-    const known = pairs.get(a) ?? new Map<Shape, Shape>();
-    const shape = known.get(b) ?? later(() => merged(a, b, (x, y) => both(x, y, depth + 1)));
-    pairs.set(a, known.set(b, shape));
-    return shape;
+    return pairs
+      .getOrInsert(a, new Map())
+      .getOrInsertComputed(b, () => later(() => merged(a, b, (x, y) => both(x, y, depth + 1))));
   };
   return parts.reduce((a, b) => both(a, b, 0));
 }

@@ -22,8 +22,7 @@ export async function getMonitoringMetrics({ context, server }: AdminCall): Prom
   const namespaces = new Map<string, typeof NOTHING>();
   await inTurns(context.clock, context.loadedTopics(), (topic) => {
     const { namespace } = topic.name;
-    const sums = namespaces.get(namespace) ?? { ...NOTHING };
-    namespaces.set(namespace, sums);
+    const sums = namespaces.getOrInsertComputed(namespace, () => ({ ...NOTHING }));
     const stats = topic.stats();
     const rates = server.rates.ratesOf(stats.name);
     sums.brk_in_rate += rates.msgRateIn;

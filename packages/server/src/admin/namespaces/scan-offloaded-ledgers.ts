@@ -72,11 +72,7 @@ class LedgersByTopic {
   }
 
   async find(ledgerName: string, { ledgerId }: OffloadedObject): Promise<LedgerInfo | undefined> {
-    let ledgers = this.#known.get(ledgerName);
-    if (ledgers === undefined) {
-      ledgers = this.#load(ledgerName);
-      this.#known.set(ledgerName, ledgers);
-    }
+    const ledgers = this.#known.getOrInsertComputed(ledgerName, () => this.#load(ledgerName));
     return (await ledgers).find((ledger) => ledger.ledgerId === ledgerId);
   }
 

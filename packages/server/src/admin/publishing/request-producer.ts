@@ -6,7 +6,6 @@ import {
   SchemaType,
   ServerError,
 } from "@pulsewire/protocol";
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import { BrokerError } from "../../broker/broker-error.ts";
 import { oversizeOf } from "../../broker/limits/message-rules.ts";
 import type { PublishLimits, RateWait } from "../../broker/limits/rate-wait.ts";
@@ -26,7 +25,7 @@ export class RequestProducer implements ProducerSession {
   #producer: AttachedProducer | undefined;
   #nextSequenceId = 0;
   /** The messages without a result, by sequence id and in the order in which they were published. */
-  readonly #underWay = new Map<number, Deferred<Position>>();
+  readonly #underWay = new Map<number, PromiseWithResolvers<Position>>();
 
   private constructor(delay: RateWait, maxMessageSize: number) {
     this.#maxMessageSize = maxMessageSize;
@@ -63,7 +62,7 @@ export class RequestProducer implements ProducerSession {
     if (oversize !== undefined) return Promise.reject(oversize);
     const producer = this.#producer as AttachedProducer;
     const sequenceId = this.#nextSequenceId++;
-    const result = deferred<Position>();
+    const result = Promise.withResolvers<Position>();
     this.#underWay.set(sequenceId, result);
     producer.topic.publish({ producer, sequenceId, highestSequenceId: 0, metadata: parseMetadata(entry), entry });
     return result.promise;
@@ -101,7 +100,7 @@ export class RequestProducer implements ProducerSession {
     return this.open;
   }
 
-  #take(sequenceId: number): Deferred<Position> | undefined {
+  #take(sequenceId: number): PromiseWithResolvers<Position> | undefined {
     const result = this.#underWay.get(sequenceId);
     this.#underWay.delete(sequenceId);
     return result;

@@ -1,5 +1,5 @@
 import { joinLengthPrefixed, type MessageMetadata, type Schema, SchemaType } from "@pulsewire/protocol";
-import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
+import { fromAnyBase64 } from "@pulsewire/runtime";
 import { BYTES_TYPE, schemaInfoOf, schemaTypeName, schemaTypeNamed } from "../../broker/schemas/schema-info.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { AdminError } from "../admin-error.ts";
@@ -102,7 +102,7 @@ export function encodeMessage(schema: Schema, keyText: string | undefined, value
   const payload = encodeText(valueText, types.value);
   const key = types.key === undefined || keyText === undefined ? null : encodeText(keyText, types.key);
   if (types.isInline) return { payload: joinLengthPrefixed([key, payload]) };
-  return key === null ? { payload } : { payload, partitionKey: toBase64(key), partitionKeyB64Encoded: true };
+  return key === null ? { payload } : { payload, partitionKey: key.toBase64(), partitionKeyB64Encoded: true };
 }
 
 function encodeText(text: string, type: number): Uint8Array {

@@ -36,12 +36,7 @@ function mergedClient(a: Json, b: Json): Json {
 
 /** Pairs consumers by their names. Like Pulsar, assumes that lists of the same length contain the same consumers. */
 function mergedConsumers(before: readonly Json[], more: readonly Json[]): Json[] {
-  const byName = new Map<unknown, Json[]>();
-  for (const consumer of more) {
-    const named = byName.get(consumer.consumerName) ?? [];
-    byName.set(consumer.consumerName, named);
-    named.push(consumer);
-  }
+  const byName = Map.groupBy(more, ({ consumerName }) => consumerName);
   const partners = before.map(({ consumerName }) => byName.get(consumerName)?.shift());
   const others = [...byName.values()].flat();
   const merged = before.map((consumer, i) => {

@@ -1,4 +1,4 @@
-import { createMemoryMessenger, deferred, ManualClock } from "@pulsewire/runtime";
+import { createMemoryMessenger, ManualClock } from "@pulsewire/runtime";
 import { expect, it, vi } from "vitest";
 import { createMemoryMetadata, type MetadataService } from "../../metadata/metadata-service.ts";
 import { UnreliableMetadata } from "../../metadata/unreliable-metadata-fixture.ts";
@@ -20,7 +20,7 @@ async function start(): Promise<Started> {
   const clock = new ManualClock();
   const store = createMemoryMetadata({ clock });
   const metadata = new UnreliableMetadata(store.session());
-  const failed = deferred<void>();
+  const failed = Promise.withResolvers<void>();
   const onError = (): void => failed.resolve();
   const bookie = await startBookie({ id: ID, messenger: createMemoryMessenger(), metadata, clock, onError });
   return { clock, store, metadata, bookie, failed: failed.promise };
@@ -41,7 +41,7 @@ it("a bookie is registered as writable if it becomes read-only and then writable
   await bookie.setReadOnly(true);
   await failed;
   metadata.changes = "answered";
-  const [begun, slow] = [deferred<void>(), deferred<void>()];
+  const [begun, slow] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   metadata.beforeNextPut(`${READONLY_BOOKIES_KEY}/${ID}`, () => {
     begun.resolve();
     return slow.promise;

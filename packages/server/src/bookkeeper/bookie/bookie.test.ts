@@ -1,4 +1,4 @@
-import { createMemoryMessenger, deferred, ManualClock } from "@pulsewire/runtime";
+import { createMemoryMessenger, ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { createMemoryMetadata } from "../../metadata/metadata-service.ts";
 import { UnreliableMetadata } from "../../metadata/unreliable-metadata-fixture.ts";
@@ -59,7 +59,7 @@ describe.each([
 
   it("waits for the fence, and sees the entries that were stored before it", async () => {
     const { ask, add, answers, storage } = await started();
-    const durable = deferred();
+    const durable = Promise.withResolvers();
     storage.fence = () => durable.promise;
     expect(await ask({ ...request, fence: true })).toEqual([]);
     await add([entryOf(1, 1)]);
@@ -114,7 +114,7 @@ describe("a bookie", () => {
     const { ask, answers, storage, bookie } = await started();
     expect(await ask({ type: "from-a-later-version" })).toEqual([]);
     expect(bookie.isBusy).toBe(false);
-    const read = deferred();
+    const read = Promise.withResolvers();
     storage.read = () => read.promise;
     await ask({ type: "read", entryIds: [0] });
     expect(bookie.isBusy).toBe(true);
@@ -250,7 +250,7 @@ describe("the end of a bookie", () => {
   it("a killed bookie sends no response, and leaves its registration and its storage alone", async () => {
     const { clock, ask, add, bookie, storage, keys } = await started({ gcWaitTimeMs: 10 });
     await add([entryOf(1, 0)]);
-    const read = deferred();
+    const read = Promise.withResolvers();
     storage.read = () => read.promise;
     await ask({ type: "read", entryIds: [0] });
     expect(bookie.killed).toBe(false);

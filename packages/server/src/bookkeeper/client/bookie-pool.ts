@@ -73,12 +73,7 @@ export class BookiePool {
   }
 
   link(bookie: NodeId): BookieLink {
-    let link = this.#links.get(bookie);
-    if (link === undefined) {
-      link = new BookieLink(bookie, this.#linkOptions);
-      this.#links.set(bookie, link);
-    }
-    return link;
+    return this.#links.getOrInsertComputed(bookie, () => new BookieLink(bookie, this.#linkOptions));
   }
 
   /** Returns what a bookie has of a range of entries, or undefined if it cannot tell. */

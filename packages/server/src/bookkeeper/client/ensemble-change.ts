@@ -41,7 +41,7 @@ export class EnsembleChange {
     } catch (error) {
       if (suspects.size === 0 || BookKeeperError.from(error).code !== "NotEnoughBookies") throw error;
       // Keep the suspects, and replace only the bookies that have certainly failed.
-      return this.#replaceAll(ensemble, new Set([...failed].filter((bookie) => !suspects.has(bookie))));
+      return this.#replaceAll(ensemble, failed.difference(suspects));
     }
   }
 

@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { MetadataError } from "../../metadata/metadata-store.ts";
 import { BookKeeperFixture, bytesOf } from "../bookkeeper-fixture.ts";
@@ -39,7 +38,7 @@ async function started(bookies, quorum = ALL, settings = undefined) {
     },
     /** Delays the writer's next write of its metadata until the result is resolved. */
     holdWrite() {
-      const gate = deferred();
+      const gate = Promise.withResolvers();
       metadata.beforeNextPut(ledgerKey(writer.ledgerId), () => gate.promise);
       return gate;
     },
@@ -301,7 +300,7 @@ describe("a ledger writer that closes its ledger", () => {
     messenger.rule = () => "hold";
     await append();
     const get = metadata.get.bind(metadata);
-    const gate = deferred();
+    const gate = Promise.withResolvers();
     metadata.get = (key) => gate.promise.then(() => get(key));
     metadata.changes = fate;
     const closing = Promise.allSettled([writer.close()]);
@@ -323,7 +322,7 @@ describe("a ledger writer that closes its ledger", () => {
     });
     messenger.rule = () => "lose";
     await append();
-    const write = deferred();
+    const write = Promise.withResolvers();
     metadata.put = () => write.promise;
     const closing = writer.close();
     if (event === "was abandoned") writer.abandon();

@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect, test } from "vitest";
 import { BookKeeperFixture, bytesOf } from "../bookkeeper-fixture.ts";
 import type { AddRequest, BookieRequest } from "../wire/messages.ts";
@@ -142,7 +141,7 @@ test("a ledger writer acknowledges no entries while bookies are being replaced, 
   const writer = await node.bookkeeper.createLedger(QUORUM);
   const [first, ...others] = writer.metadata.fragments[0]?.bookies ?? [];
   await fixture.bookies.find((b) => b.id === first)?.setReadOnly(true);
-  const gate = deferred<void>();
+  const gate = Promise.withResolvers<void>();
   const put = node.metadata.put.bind(node.metadata);
   node.metadata.put = async (...args) => {
     await gate.promise;
@@ -382,7 +381,7 @@ test("a ledger writer is fenced if another client has deleted its ledger", async
     (message as BookieRequest).type === "delete-ledger" ? "lose" : "pass";
   for (const { ledgerId } of [closing, changing]) await other.deleteLedger(ledgerId);
   await expect(closing.close()).rejects.toMatchObject({ code: "LedgerFenced" });
-  const failed = deferred<BookKeeperError>();
+  const failed = Promise.withResolvers<BookKeeperError>();
   changing.onFailed((error) => failed.resolve(error));
   changing.suspect(changing.metadata.fragments[0]?.bookies[0] as string);
   expect(await failed.promise).toMatchObject({ code: "LedgerFenced" });

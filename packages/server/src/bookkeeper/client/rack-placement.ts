@@ -87,14 +87,7 @@ export class RackPlacement implements PlacementPolicy {
   }
 
   #byRack(bookies: readonly NodeId[]): Map<Rack, NodeId[]> {
-    const byRack = new Map<Rack, NodeId[]>();
-    for (const bookie of bookies) {
-      const rack = this.#options.racks.rackOf(bookie);
-      const members = byRack.get(rack);
-      if (members === undefined) byRack.set(rack, [bookie]);
-      else members.push(bookie);
-    }
-    return byRack;
+    return Map.groupBy(bookies, (bookie) => this.#options.racks.rackOf(bookie));
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Clock, deferred, type NodeId, type Timer } from "@pulsewire/runtime";
+import type { Clock, NodeId, Timer } from "@pulsewire/runtime";
 import { counted } from "@pulsewire/runtime/units";
 import { BookKeeperError } from "../client/bookkeeper-error.ts";
 import type { LedgerMetadataStore } from "../client/ledger-metadata-store.ts";
@@ -97,7 +97,7 @@ export class Decommissioner implements Disposable {
   }
 
   #pause(): Promise<void> {
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const resume = (): void => resolve(undefined);
     const timer: Timer = this.#options.clock.setTimer(CHECK_INTERVAL_MS, resume, { keepAlive: true });
     return promise.finally(() => timer.cancel());

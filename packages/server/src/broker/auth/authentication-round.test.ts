@@ -1,4 +1,4 @@
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { type AuthenticatedConnection, AuthenticationRound } from "./authentication-round.ts";
 import type { AuthenticationOutcome } from "./authenticator.ts";
@@ -15,7 +15,7 @@ it.each<[string, AuthenticationOutcome]>([
     reject: () => events.push("fail"),
   } as unknown as AuthenticatedConnection;
   const clock = new ManualClock();
-  const outcome = deferred<AuthenticationOutcome>();
+  const outcome = Promise.withResolvers<AuthenticationOutcome>();
   const round = new AuthenticationRound(connection, { authenticate: () => outcome.promise }, clock, 1000);
   const judged = round.judge({ method: "token", data: new Uint8Array(0) });
   round.stop();

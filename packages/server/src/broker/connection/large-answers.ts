@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, Serial } from "@pulsewire/runtime";
+import { type Clock, Serial } from "@pulsewire/runtime";
 import { TimeSlices } from "../turns/time-slices.ts";
 import type { ReadPauses } from "./read-pauses.ts";
 
@@ -22,7 +22,7 @@ export class LargeAnswers {
   readonly #answers = new Serial();
   #waiting = 0;
   /** Resolves when the previous answer has been sent. Undefined if no answer is being sent. */
-  #leaving: Deferred<void> | undefined;
+  #leaving: PromiseWithResolvers<void> | undefined;
   #closed = false;
 
   constructor(options: LargeAnswersOptions) {
@@ -55,7 +55,7 @@ export class LargeAnswers {
   async #make(answer: () => Promise<void>): Promise<void> {
     await this.#leaving?.promise;
     await answer();
-    if (!this.#closed && !this.#options.hasRoom()) this.#leaving = deferred();
+    if (!this.#closed && !this.#options.hasRoom()) this.#leaving = Promise.withResolvers();
     if (this.#waiting > 1 && this.#slices.over) await this.#slices.pause();
   }
 }

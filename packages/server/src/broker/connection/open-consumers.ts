@@ -60,7 +60,7 @@ export class OpenConsumers {
     if (earlier !== undefined) this.#forget(earlier);
     const open: OpenConsumer = { key, identity, state: { kind: "connected" }, wasConnected: false };
     this.#all.add(open);
-    this.#bySubscription.set(key, (this.#bySubscription.get(key) ?? new Set<OpenConsumer>()).add(open));
+    this.#bySubscription.getOrInsert(key, new Set()).add(open);
     this.#byConsumer.set(connected.consumer, open);
     if (this.#all.size > CONSUMERS_MAX) this.#forget(this.#all.values().next().value as OpenConsumer);
   }
@@ -73,9 +73,8 @@ export class OpenConsumers {
 
   onClosed(connected: ConnectedConsumer, connection: object, nowMs: number): void {
     this.delete(connected);
-    const closings: Closings = this.#closedByConnection.get(connection) ?? new Map();
+    const closings = this.#closedByConnection.getOrInsertComputed(connection, () => new Map());
     closings.set(identityOf(namesOf(connected)), nowMs);
-    this.#closedByConnection.set(connection, closings);
     for (const [identity, closedMs] of closings) {
       if (nowMs - closedMs <= RESUBSCRIBE_MS_MAX && closings.size <= CONSUMERS_MAX) break;
       closings.delete(identity);

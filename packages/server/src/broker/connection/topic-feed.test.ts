@@ -1,4 +1,4 @@
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import type { TopicListEvent } from "../resources/topic-list.ts";
 import { TopicFeed, type TopicListUpdate } from "./topic-feed.ts";
@@ -60,7 +60,7 @@ describe("a topic feed", () => {
   });
 
   it("includes changes that happen while the list loads", async () => {
-    const read = deferred<string[]>();
+    const read = Promise.withResolvers<string[]>();
     const { feed, clock, emit } = start(() => read.promise);
     const watching = feed.watch(everything, () => expect.unreachable());
     emit("created", "new");

@@ -52,11 +52,7 @@ export class TopicFeed {
   async watch(selection: TopicSelection, listener: Listener): Promise<{ list: WatchedList; release: () => void }> {
     const { namespace, pattern } = selection;
     const watched = this.#namespaces.get(namespace) ?? this.#open(namespace);
-    let list = watched.lists.get(pattern);
-    if (list === undefined) {
-      list = new WatchedList(selection, this.#options);
-      watched.lists.set(pattern, list);
-    }
+    const list = watched.lists.getOrInsertComputed(pattern, () => new WatchedList(selection, this.#options));
     // Add the listener before the list loads, so that the list is not released in the meantime.
     list.listeners.add(listener);
     const release = (): void => this.#release(watched, selection, listener);

@@ -20,11 +20,10 @@ export class ResourceGroupLimits {
 
   /** Returns the limits of a group, with its current rates. */
   get({ name, rates }: { name: string; rates: ResourceGroup }): SharedLimits {
-    let limits = this.#byName.get(name);
-    if (limits === undefined) {
-      limits = { publish: new RateLimit(this.#clock), dispatch: new RateLimit(this.#clock) };
-      this.#byName.set(name, limits);
-    }
+    const limits = this.#byName.getOrInsertComputed(name, () => ({
+      publish: new RateLimit(this.#clock),
+      dispatch: new RateLimit(this.#clock),
+    }));
     limits.publish.configure({ messages: rates.publishRateInMsgs, bytes: rates.publishRateInBytes });
     limits.dispatch.configure({ messages: rates.dispatchRateInMsgs, bytes: rates.dispatchRateInBytes });
     return limits;

@@ -81,11 +81,9 @@ export class BundleOwnership {
    * again.
    */
   acquire(bundle: Bundle): Promise<BundleOwner> {
-    const underWay = this.#acquiring.get(bundle.name);
-    if (underWay !== undefined) return underWay;
-    const acquiring = this.#acquire(bundle).finally(() => this.#acquiring.delete(bundle.name));
-    this.#acquiring.set(bundle.name, acquiring);
-    return acquiring;
+    return this.#acquiring.getOrInsertComputed(bundle.name, () =>
+      this.#acquire(bundle).finally(() => this.#acquiring.delete(bundle.name)),
+    );
   }
 
   async #acquire(bundle: Bundle): Promise<BundleOwner> {

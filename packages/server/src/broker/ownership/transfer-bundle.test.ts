@@ -1,5 +1,4 @@
 import { CommandType, TopicName } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type RunningCluster, startRunningCluster } from "../../cluster/running-cluster.ts";
 import type { Broker } from "../broker.ts";
@@ -88,7 +87,7 @@ it.each([
 
 it("keeps a bundle that it has acquired again while an unload of an expired session was still running", async () => {
   const { topic, bundle } = await topicOf(a);
-  const closed = deferred<void>();
+  const closed = Promise.withResolvers<void>();
   vi.spyOn(a.topics, "unloadAll").mockImplementationOnce(() => closed.promise);
   const unloading = a.unloadBundle(bundle);
   await runtime.clock.advance(100);

@@ -1,6 +1,6 @@
 import type { TopicName } from "@pulsewire/protocol";
 import { ServerError } from "@pulsewire/protocol";
-import { deferred, Timeout } from "@pulsewire/runtime";
+import { Timeout } from "@pulsewire/runtime";
 import type { BrokerUrls } from "../addresses/broker-urls.ts";
 import { BrokerError } from "../broker-error.ts";
 import type { Bundle } from "./bundle.ts";
@@ -44,7 +44,7 @@ export async function transferBundle(
     throw new BrokerError(ServerError.ServiceNotReady, message);
   });
   const inTime = <T>(calls: PendingCalls, step: Promise<T>): Promise<T> => timeout.race(calls.answerTo(step));
-  const arrived = deferred<void>();
+  const arrived = Promise.withResolvers<void>();
   const loading: Promise<boolean>[] = [];
   const nextOwnerReady = (topic: TopicName): Promise<boolean> => {
     const loaded = arrived.promise

@@ -80,8 +80,7 @@ export class Namespaces {
         known.delete(namespace);
         return listener(namespace);
       }
-      const last = known.get(namespace) ?? { version: Number.NaN, text: "" };
-      known.set(namespace, last);
+      const last = known.getOrInsertComputed(namespace, () => ({ version: Number.NaN, text: "" }));
       // After a failure, the listener reads the policies itself, and reports the error.
       const { value, version = Number.NaN } = (await this.#json.read(key).catch(() => undefined)) ?? {};
       const text = JSON.stringify({ ...value, auth_policies: undefined });

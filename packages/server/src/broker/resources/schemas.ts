@@ -1,5 +1,5 @@
 import { SchemaType, type TopicName } from "@pulsewire/protocol";
-import { type Clock, fromAnyBase64, toBase64 } from "@pulsewire/runtime";
+import { type Clock, fromAnyBase64 } from "@pulsewire/runtime";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import { admitReader, admitSchema, sameVersion } from "../schemas/schema-admission.ts";
 import { storedDefinition } from "../schemas/schema-definition.ts";
@@ -108,7 +108,7 @@ export class Schemas {
     return {
       version,
       type: schema.type === BYTES_TYPE ? SchemaType.None : schema.type,
-      data: toBase64(schema.data),
+      data: schema.data.toBase64(),
       properties: { ...schema.properties },
       timestamp: this.#clock.now(),
       deleted: false,

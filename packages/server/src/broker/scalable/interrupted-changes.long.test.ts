@@ -1,5 +1,4 @@
 import { CommandType, ServerError, TopicName } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import type { Broker } from "../broker.ts";
 import type { ScalableTopic } from "../resources/scalable-topics.ts";
@@ -160,7 +159,7 @@ it("completes a split although an earlier controller deletes a consumed segment 
   };
   const { scalableTopics } = earlier.resources;
   const update = scalableTopics.update.bind(scalableTopics);
-  const [reached, continued] = [deferred<void>(), deferred<void>()];
+  const [reached, continued] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   scalableTopics.update = async (...args) => {
     reached.resolve();
     await continued.promise;

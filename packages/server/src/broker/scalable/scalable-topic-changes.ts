@@ -30,8 +30,7 @@ export class ScalableTopicChanges {
 
   /** Calls a listener after each change of a topic in the namespace, until the result is disposed. */
   watch(namespace: string, listener: TopicChangeListener): Disposable {
-    const listeners = this.#listeners.get(namespace) ?? new Set();
-    this.#listeners.set(namespace, listeners.add(listener));
+    const listeners = this.#listeners.getOrInsert(namespace, new Set()).add(listener);
     this.#watch ??= this.#scalableTopics.watch((name) => {
       if (!this.#listeners.has(TopicName.parse(name).namespace)) return;
       this.#changed.add(name);

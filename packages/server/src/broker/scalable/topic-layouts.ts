@@ -91,8 +91,7 @@ export class TopicLayouts {
   /** Notifies a listener of changes of a topic's layout, until the result is disposed. */
   watch(topic: TopicName, listener: LayoutListener): Disposable {
     const name = topic.toString();
-    const watched = this.#watched.get(name) ?? { listeners: new Set(), layouts: new Map() };
-    this.#watched.set(name, watched);
+    const watched = this.#watched.getOrInsertComputed(name, () => ({ listeners: new Set(), layouts: new Map() }));
     watched.listeners.add(listener);
     if (this.#watches.length === 0) {
       const { partitionedTopics, scalableTopics } = this.#options.broker.resources;

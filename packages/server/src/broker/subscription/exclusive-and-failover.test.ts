@@ -1,5 +1,4 @@
 import { KeySharedMode, ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { HASH_RANGE_SIZE, keyHash, stickyHash } from "./dispatch/sticky-key.ts";
 import { ack, range, SubscriptionFixture } from "./subscription-fixture.ts";
@@ -84,7 +83,7 @@ describe("an Exclusive subscription", () => {
     const f = await SubscriptionFixture.start();
     const a = f.join("Exclusive");
     await f.publishAll(0, 3);
-    const stored = deferred<void>();
+    const stored = Promise.withResolvers<void>();
     vi.spyOn(f.subscription.cursor, "read").mockImplementationOnce(async () => {
       await stored.promise;
       throw new Error("storage unavailable");
@@ -124,7 +123,7 @@ describe("a Failover subscription", () => {
     await f.publishAll(0, 3);
     const { cursor } = f.subscription;
     const read = cursor.read.bind(cursor);
-    const stored = deferred<void>();
+    const stored = Promise.withResolvers<void>();
     vi.spyOn(cursor, "read").mockImplementationOnce(async (...bounds) => {
       await stored.promise;
       return read(...bounds);

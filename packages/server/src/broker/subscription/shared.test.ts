@@ -1,5 +1,4 @@
 import { ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { type Attached, ack, range, SubscriptionFixture } from "./subscription-fixture.ts";
 
@@ -139,7 +138,7 @@ describe("a Shared subscription", () => {
       const a = f.join("Shared", 5);
       await f.publishAll(0, 5);
       const b = f.join("Shared", 100);
-      const stored = deferred<void>();
+      const stored = Promise.withResolvers<void>();
       const { cursor } = f.subscription;
       const readAt = cursor.readAt.bind(cursor);
       vi.spyOn(cursor, "readAt").mockImplementationOnce(async (positions) => {

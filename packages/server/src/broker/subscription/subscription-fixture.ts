@@ -6,7 +6,7 @@ import {
   type MessageMetadata,
   murmur3Hash,
 } from "@pulsewire/protocol";
-import { deferred, type ManualClock } from "@pulsewire/runtime";
+import type { ManualClock } from "@pulsewire/runtime";
 import type { ManagedLedger, ManagedLedgerOptions, Position } from "../../managed-ledger/index.ts";
 import { CompactedSource } from "../../managed-ledger/index.ts";
 import { StorageFixture } from "../../managed-ledger/storage-fixture.ts";
@@ -162,7 +162,7 @@ export class SubscriptionFixture {
   #append(text: string, more: Partial<MessageMetadata>): Promise<Position> {
     const metadata = { producerName: "p", sequenceId: this.#sequenceId++, publishTime: this.clock.now(), uuid: text };
     const data = encodeEntry({ ...metadata, ...more }, utf8.encode(text));
-    const { promise, resolve, reject } = deferred<Position>();
+    const { promise, resolve, reject } = Promise.withResolvers<Position>();
     this.ledger.append(data, { onAppended: resolve, onAppendFailed: reject });
     return promise;
   }

@@ -1,5 +1,4 @@
 import { ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { ack, range, SubscriptionFixture } from "./subscription-fixture.ts";
 
@@ -26,7 +25,7 @@ it.each([
   await f.publishAll(0, 3, () => "key");
   const { cursor } = f.subscription;
   const read = cursor.read.bind(cursor);
-  const stored = deferred<void>();
+  const stored = Promise.withResolvers<void>();
   const reads = vi.spyOn(cursor, "read").mockImplementationOnce(async (...bounds) => {
     await stored.promise;
     if (outcome === "fails") throw new Error("storage unavailable");

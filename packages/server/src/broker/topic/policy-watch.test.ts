@@ -1,5 +1,5 @@
 import { TopicName } from "@pulsewire/protocol";
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { createMemoryMetadata } from "../../metadata/index.ts";
 import { bootstrapResources, newPolicies, Resources } from "../resources/resources.ts";
@@ -65,7 +65,7 @@ describe("a change of policies", () => {
     const get = metadata.get.bind(metadata);
     const key = `/admin/policies/${NAMESPACE}`;
     const before = await get(key);
-    const slow = deferred();
+    const slow = Promise.withResolvers();
     vi.spyOn(metadata, "get").mockImplementation((wanted) => slow.promise.then(() => get(wanted)));
     await metadata.put(key, new TextEncoder().encode("{}"));
     await metadata.put(key, before.value);

@@ -1,5 +1,4 @@
 import { CommandType, ServerError, TopicName } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { expect, it, vi } from "vitest";
 import { startRunningCluster } from "../../cluster/running-cluster.ts";
 import { createTestRuntime, ProtocolClient } from "../connection/protocol-client-fixture.ts";
@@ -35,7 +34,7 @@ it("a broker still serves a topic whose load has exceeded topicLoadTimeoutSecond
   const client = await ProtocolClient.connect(runtime, cluster.serviceUrl);
   const [broker] = cluster.brokers;
   if (broker === undefined) throw new Error("no broker");
-  const stored = deferred<void>();
+  const stored = Promise.withResolvers<void>();
   const policiesOf = broker.policiesOf.bind(broker);
   vi.spyOn(broker, "policiesOf").mockImplementationOnce(async (topic) => {
     await stored.promise;

@@ -1,4 +1,4 @@
-import { type Clock, deferred } from "@pulsewire/runtime";
+import type { Clock } from "@pulsewire/runtime";
 import { printable } from "@pulsewire/tools/printable";
 import { shellQuoted } from "@pulsewire/workbench/shell-quoted";
 import { isAboutContent } from "../../cluster/data-folder/refusal.ts";
@@ -38,7 +38,7 @@ export function devForeground(clusters: readonly RunningCluster[], options: DevF
     notices.follow(cluster, cluster === clusters[0] ? modules : []);
     if (cluster.pitfallWatch !== undefined) cluster.pitfallWatch.trustsDefaultRetention = !addsRetention;
   }
-  const stopped = deferred<number>();
+  const stopped = Promise.withResolvers<number>();
   const requests = watchStopRequests(clock, {
     stop: (signal) => (application === undefined ? stopped.resolve(0) : application.stop(signal)),
     kill() {

@@ -92,8 +92,7 @@ export class RefusalNotices implements Rule {
   #isNews({ topic, schema, session }: SchemaOffer, registeredMs: number | undefined): boolean {
     const definition = digestOf(new TextDecoder().decode(schema?.schemaData));
     const key = JSON.stringify([topic.name.partitionedTopicName, schema?.type, definition, registeredMs]);
-    const printed = this.#printed.get(session) ?? new Set();
-    this.#printed.set(session, printed);
+    const printed = this.#printed.getOrInsertComputed(session, () => new Set());
     return printed.size < printed.add(key).size;
   }
 }

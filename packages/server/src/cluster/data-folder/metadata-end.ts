@@ -1,5 +1,5 @@
 import { crc32c } from "@pulsewire/protocol";
-import { type Clock, type Disk, type Random, toHex } from "@pulsewire/runtime";
+import type { Clock, Disk, Random } from "@pulsewire/runtime";
 import { StorageError } from "../../bookkeeper/bookie/storage-error.ts";
 import type { RestoredMetadata } from "../../metadata/disk-metadata-store.ts";
 import { EndMark, type Place } from "./end-mark.ts";
@@ -11,7 +11,7 @@ export const INSTANCE_KEY = "/ledgers/INSTANCEID";
 
 /** Returns a random id for a cluster. */
 export function createInstanceId(random: Random): string {
-  return toHex(random.bytes(16));
+  return random.bytes(16).toHex();
 }
 
 export interface MetadataEndOptions {

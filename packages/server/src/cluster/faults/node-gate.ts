@@ -1,4 +1,4 @@
-import { deferred, type NodeId } from "@pulsewire/runtime";
+import type { NodeId } from "@pulsewire/runtime";
 
 /** The state of one process. `dead` is final, because the next process of the node has its own gate. */
 type GateState = { kind: "open" } | { kind: "paused"; waiting: (() => void)[] } | { kind: "dead" };
@@ -18,7 +18,7 @@ export class NodeGate {
   /** Number of active pauses, which can overlap. */
   #pauses = 0;
   readonly #owned = new Set<Disposable>();
-  readonly #death = deferred<void>();
+  readonly #death = Promise.withResolvers<void>();
 
   constructor(node: NodeId) {
     this.node = node;

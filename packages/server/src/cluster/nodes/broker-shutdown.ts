@@ -1,4 +1,4 @@
-import { type Clock, deferred, pause } from "@pulsewire/runtime";
+import { type Clock, pause } from "@pulsewire/runtime";
 import type { BrokerNode } from "./broker-node.ts";
 
 /** Time in which a broker can answer the request to close it, in ms. */
@@ -14,7 +14,7 @@ export interface BrokerShutdownOptions {
 export class BrokerShutdown {
   readonly #options: BrokerShutdownOptions;
   readonly #closed = new WeakSet<BrokerNode>();
-  readonly #lastClosed = deferred<void>();
+  readonly #lastClosed = Promise.withResolvers<void>();
 
   constructor(options: BrokerShutdownOptions) {
     this.#options = options;

@@ -1,4 +1,4 @@
-import { type Clock, deferred, type Timer } from "@pulsewire/runtime";
+import type { Clock, Timer } from "@pulsewire/runtime";
 import type { BookKeeperClient } from "../../bookkeeper/index.ts";
 import type { BrokerSettings } from "../../broker/settings/broker-settings.ts";
 import { StorageProbe } from "../../managed-ledger/storage-probe.ts";
@@ -46,8 +46,8 @@ export class HealthCheck {
   #attempt(): Attempt {
     const number = ++this.#attempts;
     const probe = new StorageProbe(this.#bookkeeper);
-    const late = deferred<void>();
-    const expired = deferred<string>();
+    const late = Promise.withResolvers<void>();
+    const expired = Promise.withResolvers<string>();
     let timer: Timer | undefined;
     const wait = (waitedMs: number): void => {
       if (waitedMs === LATE_MS) {

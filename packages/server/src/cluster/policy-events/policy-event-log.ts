@@ -53,8 +53,7 @@ export class PolicyEventLog {
     const name = change.topic.toString();
     if (isSystemTopic(name)) return Promise.resolve();
     const { namespace } = change.topic;
-    const log = this.#logs.get(namespace) ?? { waiting: new Map(), writing: Promise.resolve() };
-    this.#logs.set(namespace, log);
+    const log = this.#logs.getOrInsertComputed(namespace, () => ({ waiting: new Map(), writing: Promise.resolve() }));
     log.waiting.set(name, log.waiting.get(name)?.changesGlobal ? { ...change, changesGlobal: true } : change);
     // Write one after the other, and read the policies only then. So the last event always has the latest policies.
     log.writing = log.writing

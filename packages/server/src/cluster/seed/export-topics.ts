@@ -1,5 +1,4 @@
 import { TopicName } from "@pulsewire/protocol";
-import { toBase64 } from "@pulsewire/runtime";
 import type { AdminContext } from "../../admin/admin-context.ts";
 import { eachPartition, topicExists } from "../../admin/targets/existing-topic.ts";
 import { definitionText } from "../../broker/schemas/schema-definition.ts";
@@ -71,7 +70,7 @@ export function seedMessage(
   return {
     ...(message.hasNullValue ? { value: null } : readablePayload(data, schema)),
     ...(key === undefined ? {} : hasBase64EncodedKey ? { keyBase64: key } : { key }),
-    ...(orderingKey === undefined ? {} : { orderingKey: toBase64(orderingKey) }),
+    ...(orderingKey === undefined ? {} : { orderingKey: orderingKey.toBase64() }),
     ...(Object.keys(properties).length === 0 ? {} : { properties }),
     ...(message.eventTimeMs === undefined ? {} : { eventTime: message.eventTimeMs }),
     publishTime: message.publishTimeMs,

@@ -1,4 +1,3 @@
-import { toBase64 } from "@pulsewire/runtime";
 import { fromUtf8 } from "@pulsewire/workbench/messages/bytes";
 import { isUnedited, type MessageLine, parseLine, valueSource } from "@pulsewire/workbench/messages/line-parser";
 import { type LineSchema, UNKNOWN_TYPE } from "@pulsewire/workbench/messages/line-schema";
@@ -40,8 +39,8 @@ export class ExportedLines {
     const isTyped = this.#typedTopics.has(topic);
     const message = {
       ...payloadOf(line, known),
-      ...(typeof key === "object" ? { keyBase64: toBase64(key) } : { key }),
-      ...{ orderingKey: orderingKey && toBase64(orderingKey), properties, eventTime, publishTime },
+      ...(typeof key === "object" ? { keyBase64: key.toBase64() } : { key }),
+      ...{ orderingKey: orderingKey?.toBase64(), properties, eventTime, publishTime },
       ...{ deliverAfterMs, deliverAt },
     };
     return { topic, schema: known, messages: [message], [OWN_SCHEMA]: isTyped } as ExportedRecord;
@@ -71,7 +70,7 @@ function payloadOf(line: MessageLine, schema: SeedSchema | undefined): ExportedM
   const value = valueSource(line);
   const isText = schema === undefined || schema.type === "STRING" || schema.type === "JSON";
   if (data !== undefined) {
-    const base64 = toBase64(data);
+    const base64 = data.toBase64();
     if (value === undefined) return { base64 };
     if (!isText) return { base64, [LINE]: line };
     const decoded = fromUtf8(data);

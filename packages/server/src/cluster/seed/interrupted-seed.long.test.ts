@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { deferred } from "@pulsewire/runtime";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { type Cluster, startCluster } from "../../index.ts";
 import type { SeedMessage, SeedTopic } from "./seed-record.ts";
@@ -30,13 +29,13 @@ const SEED: SeedTopic[] = [
 async function interrupted(written: number): Promise<string> {
   const dataDir = newFolder();
   await using cluster = await startCluster({ dataDir });
-  const stopped = deferred<void>();
+  const stopped = Promise.withResolvers<void>();
   const { write } = TopicWriter.prototype;
   let left = written;
   const spy = vi.spyOn(TopicWriter.prototype, "write").mockImplementation(function (this: TopicWriter, ...args) {
     if (left-- > 0) return write.apply(this, args);
     stopped.resolve();
-    return deferred<void>().promise;
+    return Promise.withResolvers<void>().promise;
   });
   await Promise.race([stopped.promise, cluster.seed(SEED, { skipExisting: true })]);
   spy.mockRestore();

@@ -1,5 +1,5 @@
 import { SchemaType } from "@pulsewire/protocol";
-import { sameBytes, toBase64 } from "@pulsewire/runtime";
+import { sameBytes } from "@pulsewire/runtime";
 import { type MessageLine, valueSource } from "@pulsewire/workbench/messages/line-parser";
 import { encodeValue, isValueOfPayload } from "@pulsewire/workbench/messages/line-value";
 import type { Encoded, ValueCodec } from "@pulsewire/workbench/messages/value-codec";
@@ -63,7 +63,7 @@ export function readablePayload(
   data: Uint8Array,
   schema: SchemaInfo | undefined,
 ): Pick<SeedMessage, "value" | "base64"> {
-  if (!isText(schema) && schema?.type !== SchemaType.Json) return { base64: toBase64(data) };
+  if (!isText(schema) && schema?.type !== SchemaType.Json) return { base64: data.toBase64() };
   const text = new TextDecoder().decode(data);
   try {
     const value: unknown = isText(schema) ? text : JSON.parse(text);
@@ -71,5 +71,5 @@ export function readablePayload(
   } catch {
     // The payload is not JSON.
   }
-  return { base64: toBase64(data) };
+  return { base64: data.toBase64() };
 }

@@ -1,5 +1,5 @@
 import { type MessageMetadata, SchemaType, type TopicName } from "@pulsewire/protocol";
-import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
+import { fromAnyBase64 } from "@pulsewire/runtime";
 import type { Encoded, ValueCodec } from "@pulsewire/workbench/messages/value-codec";
 import type { AdminContext, AdminTopic } from "../../admin/admin-context.ts";
 import { givenPolicies } from "../../admin/namespaces/given-policies.ts";
@@ -360,12 +360,7 @@ export class Seeder {
 
   #writerOf(partition: TopicName, isResumed: boolean): Promise<TopicWriter> {
     const name = partition.toString();
-    let writer = this.#writers.get(name);
-    if (writer === undefined) {
-      writer = this.#attach(partition, isResumed);
-      this.#writers.set(name, writer);
-    }
-    return writer;
+    return this.#writers.getOrInsertComputed(name, () => this.#attach(partition, isResumed));
   }
 
   async #attach(partition: TopicName, isResumed: boolean): Promise<TopicWriter> {
@@ -413,7 +408,7 @@ export class Seeder {
 /** Returns a message with the key that its schema has taken from its value. An export also has that key beside it. */
 function withKey(message: SeedMessage, key: Uint8Array, isExported: boolean): SeedMessage {
   const { key: text, keyBase64, ...rest } = message;
-  if (isExported || (text ?? keyBase64) === undefined) return { ...rest, keyBase64: toBase64(key) };
+  if (isExported || (text ?? keyBase64) === undefined) return { ...rest, keyBase64: key.toBase64() };
   throw new TypeError("the schema takes the key of a message from its value; remove key");
 }
 

@@ -1,5 +1,4 @@
 import { encodeEntry, type MessageMetadata, parseMetadata, type Schema, serverErrorName } from "@pulsewire/protocol";
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import { oversizeOf } from "../../broker/limits/message-rules.ts";
 import type { AttachedProducer, ProducerSession, Publication } from "../../broker/topic/publishing/producer.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
@@ -26,7 +25,7 @@ export class TopicWriter implements ProducerSession {
   #stored = 0;
   #underWay = 0;
   #failure: Error | undefined;
-  #progress: Deferred<void> | undefined;
+  #progress: PromiseWithResolvers<void> | undefined;
 
   /**
    * Attaches a writer to a topic. Rejects with a `BrokerError`.
@@ -112,7 +111,7 @@ export class TopicWriter implements ProducerSession {
 
   async #until(underWayMax: number): Promise<void> {
     while (this.#underWay > underWayMax && this.#failure === undefined) {
-      this.#progress = deferred();
+      this.#progress = Promise.withResolvers();
       await this.#progress.promise;
     }
     if (this.#failure !== undefined) throw this.#failure;

@@ -52,9 +52,7 @@ export function encodeSnapshot(content: SnapshotContent, version: number): Uint8
   const { metadata, bookies, clusterName, pulsarVersion, takenAtMs } = content;
   const positions = new Map<LedgerEntry, number>();
   const positionOf = (entry: LedgerEntry): number => {
-    const position = positions.get(entry) ?? positions.size;
-    positions.set(entry, position);
-    return position;
+    return positions.getOrInsertComputed(entry, () => positions.size);
   };
   const stored = [...metadata.tree.entries()];
   const index: Index = {

@@ -1,5 +1,5 @@
 import { type Command, encodeFrame, type Int64, ServerError } from "@pulsewire/protocol";
-import { type Clock, type Deferred, deferred, Timeout } from "@pulsewire/runtime";
+import { type Clock, Timeout } from "@pulsewire/runtime";
 import { Refusal } from "./refusal.ts";
 
 const FIRST_ID = 2 ** 52;
@@ -16,7 +16,7 @@ export class OwnRequests {
   readonly #clock: Clock;
   readonly #toBroker: (frame: Uint8Array) => void;
   #nextId = FIRST_ID;
-  readonly #waiting = new Map<number, Deferred<Command>>();
+  readonly #waiting = new Map<number, PromiseWithResolvers<Command>>();
   #closed: Refusal | undefined;
 
   constructor(clock: Clock, toBroker: (frame: Uint8Array) => void) {
@@ -38,7 +38,7 @@ export class OwnRequests {
   /** Resolves with the broker's answer. Rejects with a `Refusal` if there is none. */
   async ask(command: (requestId: number) => Command): Promise<Command> {
     if (this.#closed !== undefined) throw this.#closed;
-    const answer = deferred<Command>();
+    const answer = Promise.withResolvers<Command>();
     const id = this.tell(command);
     this.#waiting.set(id, answer);
     const timeout = new Timeout(this.#clock, ANSWER_MS, () => {

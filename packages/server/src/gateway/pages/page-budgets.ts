@@ -70,9 +70,8 @@ export class PageBudgets {
 
   release(budget: Budget): void {
     if (--budget.connections > 0) return;
-    const offered = this.#offered.get(budget.key) ?? [];
+    const offered = this.#offered.getOrInsert(budget.key, []);
     if (offered.at(-1) !== budget) offered.push(budget);
-    this.#offered.set(budget.key, offered);
     this.#idle.add(budget);
     if (this.#idle.size <= IDLE_MAX) return;
     const oldest = this.#idle.values().next().value as Budget;

@@ -3,7 +3,7 @@
 import type * as Api from "@pulsewire/protocol";
 import { CommandType, PENDING_ACK_SUFFIX, ProducerAccessMode, SOURCE_POSITION } from "@pulsewire/protocol";
 import { REAL_SCHEMA } from "@pulsewire/protocol/letters";
-import { type Clock, type Random, toHex } from "@pulsewire/runtime";
+import type { Clock, Random } from "@pulsewire/runtime";
 import { decodeSchemaVersion } from "../../broker/schemas/schema-info.ts";
 import { andThen } from "./and-then.ts";
 import { isOwnId } from "./own-requests.ts";
@@ -326,7 +326,7 @@ function rows<M>(rules: { [Field in keyof Required<M>]: Rule<M[Field], M> }): ob
 }
 
 function randomName(random: Random): string {
-  return toHex(random.bytes(8));
+  return random.bytes(8).toHex();
 }
 
 function senderOf(name: string, { producer, identity }: Page): string {

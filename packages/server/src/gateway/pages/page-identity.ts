@@ -1,5 +1,4 @@
 import type { CommandConnect } from "@pulsewire/protocol";
-import { toBase64 } from "@pulsewire/runtime";
 import { decodeJwt, errors } from "jose";
 import type { PageRules } from "./page-rules.ts";
 
@@ -39,7 +38,7 @@ export async function claimedIdentity(
   const hashOf = async (value: unknown): Promise<string> =>
     (await sha256(new TextEncoder().encode(JSON.stringify(value)))).slice(0, IDENTITY_DIGITS);
   const text = new TextDecoder().decode(authData);
-  const credentials = await hashOf(toBase64(authData));
+  const credentials = await hashOf(authData.toBase64());
   const claims = method === "token" ? claimsOf(text) : undefined;
   const visitor = identityClaim === undefined ? "" : textOf(claims?.[identityClaim]);
   const isPersonal = visitor !== "";

@@ -2,7 +2,7 @@
 
 import type { EncryptionContext } from "@pulsewire/client";
 import { CompressionType, type MessageMetadata } from "@pulsewire/protocol";
-import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
+import { fromAnyBase64 } from "@pulsewire/runtime";
 import { type QueryOptions, UpgradeError } from "./json-request.ts";
 
 export type DataKeys = NonNullable<MessageMetadata["encryptionKeys"]>;
@@ -20,11 +20,11 @@ interface EncryptionJson {
 export function encryptionJson(context: EncryptionContext): EncryptionJson {
   const keys = Object.entries(context.keys).map(([name, { value, metadata }]) => [
     name,
-    { keyValue: toBase64(value), metadata },
+    { keyValue: value.toBase64(), metadata },
   ]);
   return {
     keys: Object.fromEntries(keys),
-    param: toBase64(context.param),
+    param: context.param.toBase64(),
     algorithm: context.algorithm || undefined,
     compressionType: CompressionType[context.compressionType],
     uncompressedMessageSize: context.uncompressedMessageSize,

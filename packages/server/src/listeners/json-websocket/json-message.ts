@@ -7,7 +7,7 @@ import {
   type MessageMetadata,
   serializeMessageId,
 } from "@pulsewire/protocol";
-import { fromAnyBase64, toBase64 } from "@pulsewire/runtime";
+import { fromAnyBase64 } from "@pulsewire/runtime";
 import { encryptionJson } from "./json-encryption.ts";
 
 /** More than 100,000 years, and still a safe integer when it is added to the present time. */
@@ -44,7 +44,7 @@ export function idText({ ledgerId, entryId, partition = -1, batchIndex = -1, bat
   const id: MessageIdData = { ledgerId, entryId, batchSize };
   if (partition >= 0) id.partition = partition;
   if (batchIndex >= 0) id.batchIndex = batchIndex;
-  return toBase64(serializeMessageId(id));
+  return serializeMessageId(id).toBase64();
 }
 
 /** Parses the text of a message id. Throws an error for other text, and for an id that no message can have. */
@@ -68,7 +68,7 @@ export function messageJson(message: Message, gap?: Gap["reason"]): string {
   const { eventTime, encryptionContext } = message;
   return JSON.stringify({
     messageId: idText(message.messageId),
-    payload: toBase64(message.data),
+    payload: message.data.toBase64(),
     properties: message.properties,
     publishTime: timeText(message.publishTime),
     redeliveryCount: message.redeliveryCount,

@@ -1,15 +1,6 @@
 import type { ConnectionChange, Logger, PulsarClientOptions, PulsarError } from "@pulsewire/client";
 import { FullClient, toPulsarError } from "@pulsewire/client/embedded";
-import {
-  type Channel,
-  type ClientRuntime,
-  type Clock,
-  CloseCode,
-  closeStatus,
-  type Deferred,
-  deferred,
-  type Timer,
-} from "@pulsewire/runtime";
+import { type Channel, type ClientRuntime, type Clock, CloseCode, closeStatus, type Timer } from "@pulsewire/runtime";
 import type { Broker } from "../../broker/broker.ts";
 import type { Credentials } from "../http-authentication.ts";
 import { SessionNetwork, type WebSocketPeer } from "./session-network.ts";
@@ -44,7 +35,7 @@ export abstract class JsonSession {
   readonly #network: SessionNetwork;
   readonly #client: FullClient;
   /** Resolves with the error that ends the session, which can occur before the WebSocket is open. */
-  readonly #failure: Deferred<PulsarError> = deferred();
+  readonly #failure: PromiseWithResolvers<PulsarError> = Promise.withResolvers();
   #isCongested = false;
   #isBusy = false;
   #channel: Channel | undefined;

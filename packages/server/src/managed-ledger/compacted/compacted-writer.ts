@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { BookKeeperError } from "../../bookkeeper/client/bookkeeper-error.ts";
 import type { LedgerWriter } from "../../bookkeeper/client/ledger-writer.ts";
 import type { LedgerAppendListener } from "../../bookkeeper/client/pending-add.ts";
@@ -15,7 +14,7 @@ export class CompactedWriter implements LedgerAppendListener {
   readonly #sizes: number[] = [];
   #pendingBytes = 0;
   #failure: BookKeeperError | undefined;
-  #progress: Deferred<void> | undefined;
+  #progress: PromiseWithResolvers<void> | undefined;
   entries = 0;
   sizeBytes = 0;
 
@@ -65,7 +64,7 @@ export class CompactedWriter implements LedgerAppendListener {
 
   async #until(bytesMax: number): Promise<void> {
     while (this.#failure === undefined && this.#pendingBytes > bytesMax) {
-      this.#progress = deferred<void>();
+      this.#progress = Promise.withResolvers<void>();
       await this.#progress.promise;
     }
     if (this.#failure !== undefined) throw fromBookKeeperError(this.#failure, `compacted ledger ${this.ledgerId}`);

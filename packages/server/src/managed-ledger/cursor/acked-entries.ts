@@ -116,11 +116,6 @@ export class AckedEntries {
   }
 
   #ledger(ledgerId: number): EntryBitset {
-    let ledger = this.#ledgers.get(ledgerId);
-    if (ledger === undefined) {
-      ledger = new EntryBitset();
-      this.#ledgers.set(ledgerId, ledger);
-    }
-    return ledger;
+    return this.#ledgers.getOrInsertComputed(ledgerId, () => new EntryBitset());
   }
 }

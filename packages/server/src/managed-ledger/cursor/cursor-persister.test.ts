@@ -1,4 +1,4 @@
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { ManagedLedgerError } from "../managed-ledger-error.ts";
 import { CursorPersister } from "./cursor-persister.ts";
@@ -68,7 +68,7 @@ describe("a cursor's persister", () => {
 
   it("writes one state at a time, and stores a change that is made during a write", async () => {
     const { clock, saves, result, change } = setUp();
-    const write = deferred();
+    const write = Promise.withResolvers();
     result.mockReturnValueOnce(write.promise);
     await change();
     await change(150);
@@ -105,7 +105,7 @@ describe("a cursor's persister", () => {
     ["delete", FAILED],
   ])("after %s neither retries nor reports a write that fails with %s", async (method, error) => {
     const { clock, store, saves, result, persister, change, onFenced } = setUp();
-    const write = deferred();
+    const write = Promise.withResolvers();
     result.mockReturnValueOnce(write.promise);
     await change();
     void persister[method]();

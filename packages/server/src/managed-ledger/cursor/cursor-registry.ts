@@ -69,12 +69,9 @@ export class CursorRegistry {
   #openOnce(name: string, options: OpenCursorOptions, claimed: number | undefined): Promise<LedgerCursor> {
     const open = this.cursors.get(name);
     if (open !== undefined && !open.closed) return Promise.resolve(open);
-    let opening = this.#opening.get(name);
-    if (opening === undefined) {
-      opening = this.#open(name, options, claimed).finally(() => this.#opening.delete(name));
-      this.#opening.set(name, opening);
-    }
-    return opening;
+    return this.#opening.getOrInsertComputed(name, () =>
+      this.#open(name, options, claimed).finally(() => this.#opening.delete(name)),
+    );
   }
 
   openNonDurable(name: string, start: Position): LedgerCursor {

@@ -93,12 +93,7 @@ export class EntryBitset {
   }
 
   #chunkFor(index: number): Chunk {
-    let chunk = this.#chunks.get(index);
-    if (chunk === undefined) {
-      chunk = { words: new Uint32Array(CHUNK_WORDS), count: 0 };
-      this.#chunks.set(index, chunk);
-    }
-    return chunk;
+    return this.#chunks.getOrInsertComputed(index, () => ({ words: new Uint32Array(CHUNK_WORDS), count: 0 }));
   }
 
   #drop(index: number, chunk: Chunk): void {

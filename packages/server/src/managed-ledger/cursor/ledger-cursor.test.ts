@@ -1,4 +1,3 @@
-import { deferred } from "@pulsewire/runtime";
 import { expect, test } from "vitest";
 import type { MetadataStore } from "../../metadata/metadata-store.ts";
 import type { AckSet, ManagedCursor } from "../managed-ledger.ts";
@@ -387,7 +386,7 @@ test("a managed ledger waits for cursors that are being opened before it closes"
   const fixture = await StorageFixture.start();
   const { bookkeeper, metadata } = fixture.node();
   const steps: string[] = [];
-  const hold = deferred<void>();
+  const hold = Promise.withResolvers<void>();
   const slow = new Proxy(metadata, {
     get: (store, name: keyof MetadataStore) => {
       const value: unknown = Reflect.get(store, name, store);

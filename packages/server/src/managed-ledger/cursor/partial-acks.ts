@@ -97,11 +97,7 @@ export class PartialAcks {
   }
 
   #set({ ledgerId, entryId }: Position, words: Uint32Array): void {
-    let ledger = this.#ledgers.get(ledgerId);
-    if (ledger === undefined) {
-      ledger = new Map();
-      this.#ledgers.set(ledgerId, ledger);
-    }
+    const ledger = this.#ledgers.getOrInsertComputed(ledgerId, () => new Map());
     if (!ledger.has(entryId)) this.#count++;
     ledger.set(entryId, words);
   }

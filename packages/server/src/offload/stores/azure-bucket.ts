@@ -1,5 +1,4 @@
 import type { ContainerClient, RestError } from "@azure/storage-blob";
-import { toBase64 } from "@pulsewire/runtime";
 import type { ObjectMetadata } from "../object-store.ts";
 import { OffloadError } from "../offload-error.ts";
 import type { BucketTarget } from "../offload-target.ts";
@@ -62,7 +61,7 @@ export class AzureBucket implements Bucket {
     return {
       add: async ({ bytes, index }, { signal }) => {
         // The ids of a blob's blocks must have the same length.
-        const id = toBase64(new TextEncoder().encode(String(index).padStart(6, "0")));
+        const id = new TextEncoder().encode(String(index).padStart(6, "0")).toBase64();
         await blob.stageBlock(id, bytes, bytes.length, { abortSignal: signal });
         ids[index] = id;
       },

@@ -1,4 +1,4 @@
-import { createSeededRandom, type Deferred, deferred, ManualClock } from "@pulsewire/runtime";
+import { createSeededRandom, ManualClock } from "@pulsewire/runtime";
 import { drainMicrotasks } from "@pulsewire/runtime/node";
 import { expect, it } from "vitest";
 import type { Bucket, Upload } from "./bucket.ts";
@@ -8,11 +8,11 @@ const PART_BYTES = 8 * 1024 * 1024;
 
 /** Starts an upload in which the test answers each part. Each part consists of its index. */
 async function startUpload(parts: number, options: Pick<Bucket, "partsAtOnce">) {
-  const answers: Deferred<void>[] = [];
+  const answers: PromiseWithResolvers<void>[] = [];
   const events: string[] = [];
   const upload: Upload = {
     async add({ bytes, index }) {
-      answers[index] = deferred<void>();
+      answers[index] = Promise.withResolvers<void>();
       await answers[index].promise;
       events.push(`part ${index} has ${bytes[0]}`);
     },

@@ -1,5 +1,4 @@
 import type { Storage } from "@google-cloud/storage";
-import { deferred } from "@pulsewire/runtime";
 import type { ObjectMetadata } from "../object-store.ts";
 import type { BucketTarget } from "../offload-target.ts";
 import {
@@ -157,7 +156,7 @@ export class GcsBucket implements Bucket {
   /** Sends a request, and reads the body of a successful response with `read`. */
   async #transfer(transfer: Transfer, read: (body: unknown) => Promise<unknown> = ownText): Promise<Transferred> {
     // The library keeps waiting for the rest of a body after the connection has closed.
-    const cut = deferred<never>();
+    const cut = Promise.withResolvers<never>();
     const onCut = (): void => cut.reject(new Error("the connection closed before the end of the response"));
     const receive = async (): Promise<Transferred> => {
       const { status, headers, data } = await this.#client.http.request({

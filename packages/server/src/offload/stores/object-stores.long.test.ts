@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { createMemoryDisk, type Disk, deferred, ManualClock } from "@pulsewire/runtime";
+import { createMemoryDisk, type Disk, ManualClock } from "@pulsewire/runtime";
 import { createNodeRuntime, sha256 } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { ObjectStore } from "../object-store.ts";
@@ -98,7 +98,7 @@ describe("the folder store", () => {
         });
       },
     };
-    const waiting = deferred<void>();
+    const waiting = Promise.withResolvers<void>();
     async function* interrupted(): AsyncGenerator<Uint8Array> {
       yield new Uint8Array(2 * MIB);
       waiting.resolve();

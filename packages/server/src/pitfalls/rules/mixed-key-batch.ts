@@ -1,5 +1,4 @@
 import { CommandSubscribeSubType } from "@pulsewire/protocol";
-import { toBase64 } from "@pulsewire/runtime";
 import { clientText, quoted } from "../seen/names.ts";
 import type { SeenMessage } from "../seen/seen.ts";
 import type { Rule, RuleContext } from "./rule.ts";
@@ -49,7 +48,7 @@ function isMixed(messages: readonly SeenMessage[]): boolean {
 
 /** Returns the bytes that a broker hashes, in base64. */
 function keyOf({ metadata: { orderingKey, partitionKey, partitionKeyB64Encoded } }: SeenMessage): string | undefined {
-  if (orderingKey !== undefined) return toBase64(orderingKey);
+  if (orderingKey !== undefined) return orderingKey.toBase64();
   if (partitionKey === undefined || partitionKey === "") return undefined;
-  return partitionKeyB64Encoded === true ? partitionKey : toBase64(new TextEncoder().encode(partitionKey));
+  return partitionKeyB64Encoded === true ? partitionKey : new TextEncoder().encode(partitionKey).toBase64();
 }

@@ -1,7 +1,6 @@
 import { PulsarClient } from "@pulsewire/client";
 import { murmur3Hash } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/runtime";
-import { type Channel, deferred, type ServerRuntime, type UnsettledMessage } from "@pulsewire/runtime";
+import type { Channel, Clock, ServerRuntime, UnsettledMessage } from "@pulsewire/runtime";
 import { gatedClock } from "../../cluster/faults/gated-runtime.ts";
 import { NodeGate } from "../../cluster/faults/node-gate.ts";
 import type { TestClientOptions } from "../test-cluster.ts";
@@ -78,7 +77,7 @@ export function launch<T>(
   start: (instance: Instance) => T | Promise<T>,
 ): Promise<Launched<T>> {
   if (typeof start !== "function") throw new TypeError(`launch needs a function that starts the application`);
-  const first = deferred<Launched<T>>();
+  const first = Promise.withResolvers<Launched<T>>();
   const launched: { current?: T } = {};
   let process: ApplicationProcess;
   let isOver = false;
@@ -120,7 +119,7 @@ class ApplicationProcess implements Stepping, ClientOwner {
   readonly #gate = new NodeGate("application");
   readonly #onCrashed: () => void;
   readonly #cleanUps: CleanUps;
-  readonly #end = deferred<never>();
+  readonly #end = Promise.withResolvers<never>();
   readonly #unsettled = new Set<() => readonly UnsettledMessage[]>();
   #isDead = false;
   /** Whether a caller has been stopped, so that waiting for its work would be in vain. */

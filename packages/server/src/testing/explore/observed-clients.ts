@@ -1,15 +1,7 @@
 // Stands between the application and its clients, as the taps stand between the clients and the brokers.
 
 import { withoutPartition } from "@pulsewire/protocol";
-import {
-  type CallObserver,
-  type ClientObserver,
-  type ClientRuntime,
-  type Deferred,
-  deferred,
-  type ReceiverObserver,
-  type ReceiverState,
-} from "@pulsewire/runtime";
+import type { CallObserver, ClientObserver, ClientRuntime, ReceiverObserver, ReceiverState } from "@pulsewire/runtime";
 import { callText } from "./durable.ts";
 import { failedCallOf } from "./failed-call.ts";
 
@@ -48,7 +40,7 @@ export interface Receiver {
   /** Whether the latest receive has returned a message. */
   hasReceived: boolean;
   /** Ends `run`, because a process that has ended is closing the consumer. */
-  readonly abandoned: Deferred<void>;
+  readonly abandoned: PromiseWithResolvers<void>;
   queued(): number;
 }
 
@@ -250,7 +242,7 @@ function receiverOf(state: ReceiverState, index: number, owner: ClientOwner | un
     isPaused: false,
     waiting: 0,
     hasReceived: false,
-    abandoned: deferred(),
+    abandoned: Promise.withResolvers(),
     queued: () => state.queuedMessages,
   };
 }

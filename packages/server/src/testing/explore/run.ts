@@ -1,5 +1,5 @@
 import { TopicName } from "@pulsewire/protocol";
-import { createSeededRandom, deferred, type ServerRuntime, Timeout } from "@pulsewire/runtime";
+import { createSeededRandom, type ServerRuntime, Timeout } from "@pulsewire/runtime";
 import type { AdminTopic } from "../../admin/admin-context.ts";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
 import { observeTraffic, platformRuntime } from "../platform.ts";
@@ -62,7 +62,7 @@ export class Run {
   readonly #cleanUps: CleanUps;
   readonly #judge: Judge;
   readonly #contexts = new ProcessContexts();
-  readonly #failure = deferred<never>();
+  readonly #failure = Promise.withResolvers<never>();
   #cluster: RunningCluster | undefined;
 
   constructor(options: ResolvedExploreOptions, plan: readonly string[], { baseline, habits }: Precedents) {

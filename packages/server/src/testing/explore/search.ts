@@ -50,7 +50,7 @@ export class Search {
   next(run: number): readonly string[] | undefined {
     const mayBeSingle = run <= this.#options.runs * SINGLES_SHARE || this.#known.size < 2;
     if (mayBeSingle && this.#singles.length > 0) return this.#singles.splice(0, 1);
-    const known = [...this.#known].filter((id) => !this.#useless.has(id));
+    const known = [...this.#known.difference(this.#useless)];
     for (let repeats = 0; repeats < REPEATS_MAX && known.length > 1; repeats++) {
       const sequel = this.#random.integer(2) === 0 ? this.#takeOne(this.#sequels) : undefined;
       const count = Math.min(known.length, 2 + this.#random.integer(COMBINED_MAX - 1));
@@ -102,8 +102,7 @@ export class Search {
         // Each event of a behaviour that the user has asked for is a group of its own, so it comes in the first turn.
         const own = BEHAVIOURS[behaviour].isOptional ? point.orderId : "";
         const key = `${behaviour} ${point.subject.topic} ${point.subject.subscription} ${own}`;
-        if (!groups.has(key)) groups.set(key, []);
-        groups.get(key)?.push(this.idOf(point));
+        groups.getOrInsert(key, []).push(this.idOf(point));
       }
     }
     const ids: string[] = [];

@@ -1,4 +1,4 @@
-import { type Clock, deferred, Timeout, type Timer } from "@pulsewire/runtime";
+import { type Clock, Timeout, type Timer } from "@pulsewire/runtime";
 
 /** Time for which clients collect messages and acknowledgements, and a little more. */
 export const COLLECTING_MS: number = 101;
@@ -49,7 +49,7 @@ export class SkippingClock implements Clock {
   #waits = 0;
   #hasWorked = false;
   #isStopped = false;
-  #idle = deferred<void>();
+  #idle = Promise.withResolvers<void>();
   #wake: (() => void) | undefined;
   /** The real time at which work was last done or expected. */
   #activeRealMs: number;
@@ -205,7 +205,7 @@ export class SkippingClock implements Clock {
       // No timer is due in the expected time, so what was expected will not come.
       this.#expected.clear();
       const idle = this.#idle;
-      this.#idle = deferred();
+      this.#idle = Promise.withResolvers();
       idle.resolve();
     }
     const startMs = real.monotonicMs();

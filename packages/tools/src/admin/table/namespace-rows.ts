@@ -141,16 +141,12 @@ function partOf(namespace: Resource, bundle: string | undefined): Resource {
 /** Asks until the user answers with yes or no. Rejects with a `UsageError` at the end of the input. */
 async function confirm(question: string): Promise<boolean> {
   const prompt = `${question} (Y or N) `;
-  // Piped input can end while lines still wait. Newer versions of Node then throw from `lines.prompt()`.
-  const lines = createInterface({ input: process.stdin, terminal: false });
-  try {
+  // Piped input can end while lines still wait. Node then throws from `lines.prompt()`.
+  using lines = createInterface({ input: process.stdin, terminal: false });
+  process.stderr.write(prompt);
+  for await (const line of lines) {
+    if (/^(y|yes|n|no)$/i.test(line.trim())) return /y/i.test(line);
     process.stderr.write(prompt);
-    for await (const line of lines) {
-      if (/^(y|yes|n|no)$/i.test(line.trim())) return /y/i.test(line);
-      process.stderr.write(prompt);
-    }
-  } finally {
-    lines.close();
   }
   throw new UsageError("The question got no answer. --force skips it");
 }

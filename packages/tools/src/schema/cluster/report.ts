@@ -135,15 +135,11 @@ function sectionsOf(findings: readonly Finding[]): Section[] {
   for (const direction of [undefined, "backward", "forward"] as const) {
     const byVersion = new Map<number, Break[]>();
     for (const { version, path, message } of findings.filter((finding) => finding.direction === direction)) {
-      const breaks = byVersion.get(version) ?? [];
-      breaks.push({ path, message });
-      byVersion.set(version, breaks);
+      byVersion.getOrInsertComputed(version, () => []).push({ path, message });
     }
     for (const [version, breaks] of [...byVersion].sort(([a], [b]) => a - b)) {
       const key = JSON.stringify([direction, breaks]);
-      const section = sections.get(key) ?? { direction, versions: [], breaks };
-      section.versions.push(version);
-      sections.set(key, section);
+      sections.getOrInsertComputed(key, () => ({ direction, versions: [], breaks })).versions.push(version);
     }
   }
   return [...sections.values()];

@@ -64,5 +64,5 @@ export function isFolder(path: string): boolean {
 }
 
 function patternOf(name: string): RegExp {
-  return new RegExp(`^${name.replace(/[.+?^$()[\]{}|\\]/g, "\\$&").replace(/\*+/g, ".*")}$`);
+  return new RegExp(`^${name.split(/\*+/).map(RegExp.escape).join(".*")}$`);
 }

@@ -28,8 +28,7 @@ export class ProtoModels {
       throw new UsageError('a PROTOBUF_NATIVE definition must have "fileDescriptorSet" and "rootMessageTypeName"');
     }
     return reported("invalid PROTOBUF_NATIVE definition", () => {
-      const root = this.#roots.get(set) ?? rootOf(set);
-      this.#roots.set(set, root);
+      const root = this.#roots.getOrInsertComputed(set, () => rootOf(set));
       return modelOf(root.lookupType(`.${name.replace(/^\./, "")}`), this.#models, documented?.root);
     });
   }

@@ -75,12 +75,12 @@ export class SchemaFiles {
 function filesOnDisk(given: readonly string[], include: readonly string[]): FileSource {
   const pathsByFolder = new Map<string, string[]>();
   const pathsIn = (folder: string): string[] => {
-    let paths = pathsByFolder.get(folder);
-    if (paths === undefined) {
-      const names = readdirSync(folder).filter((name) => /\.avsc$/i.test(name));
-      paths = names.sort().map((name) => join(folder, name));
-      pathsByFolder.set(folder, paths);
-    }
+    const paths = pathsByFolder.getOrInsertComputed(folder, () =>
+      readdirSync(folder)
+        .filter((name) => /\.avsc$/i.test(name))
+        .sort()
+        .map((name) => join(folder, name)),
+    );
     return paths;
   };
   const known = new Map<string, string | undefined>();

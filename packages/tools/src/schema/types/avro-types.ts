@@ -50,8 +50,12 @@ function declare(
     if (notation.meaning(type) !== undefined) return logicalTypeOf(type, isSent);
     if (isNamed(type)) {
       const path = type.fullName.split(".");
-      const declaration = declared.get(type) ?? { path, doc: type.doc, received: received?.get(type), body: "" };
-      declared.set(type, declaration);
+      const declaration = declared.getOrInsertComputed(type, () => ({
+        path,
+        doc: type.doc,
+        received: received?.get(type),
+        body: "",
+      }));
       if (format !== "python" || type.kind !== "enum") return { declared: declaration };
       return { union: [{ declared: declaration }, "number", ...(isSent ? [] : ["string"])] };
     }

@@ -216,7 +216,7 @@ class SchemaWriter {
   }
 
   #use(name: string, entry = ""): string {
-    this.#imports.set(entry, (this.#imports.get(entry) ?? new Set()).add(name));
+    this.#imports.getOrInsert(entry, new Set()).add(name);
     return name;
   }
 }

@@ -89,7 +89,7 @@ export class TypeNames {
       this.#standsFor.set(declaration, kept);
       if (kept !== declaration) continue;
       this.#kept.push(declaration);
-      this.#keptByShape.set(shape, [...(this.#keptByShape.get(shape) ?? []), declaration]);
+      this.#keptByShape.getOrInsert(shape, []).push(declaration);
     }
   }
 

@@ -90,8 +90,7 @@ function isOtherFile(source: string): boolean {
 function claimName({ names, hasSchema }: Entry, path: string, owners: Map<string, string>): void {
   if (!hasSchema) return;
   const [name = ""] = schemaNames(names);
-  const owner = owners.get(name) ?? path;
-  owners.set(name, owner);
+  const owner = owners.getOrInsert(name, path);
   if (dirname(owner) === dirname(path)) return;
   const remedy = "Rename one, or name the file that keeps the name before the folder";
   throw new UsageError(`${owner} and ${path} would both export ${name}. ${remedy}`);

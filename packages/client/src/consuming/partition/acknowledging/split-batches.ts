@@ -95,9 +95,7 @@ export class SplitBatches {
     if (this.#transactions !== "used") return undefined;
     const { unfinishedBatches } = this.#scope.context;
     const key = this.#keyOf(place);
-    const progress = unfinishedBatches.get(key) ?? new AckSet(place.ledgerId, place.entryId, batchSize);
-    unfinishedBatches.set(key, progress);
-    return progress;
+    return unfinishedBatches.getOrInsertComputed(key, () => new AckSet(place.ledgerId, place.entryId, batchSize));
   }
 
   /** Forgets a batch that has been acknowledged as a whole. */

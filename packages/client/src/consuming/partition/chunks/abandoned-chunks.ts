@@ -64,8 +64,7 @@ export class AbandonedChunks {
   add({ uuid = "", producerName, sequenceId }: Decoded<MessageMetadata>, place: ChunkPlace): void {
     const origin = { uuid, producerName, sequenceId };
     const fresh = { origin, places: [], isOvertaken: false, hasGap: false, isOverdue: false, isChecking: false };
-    const message: Unfinished = this.#unfinished.get(uuid) ?? fresh;
-    this.#unfinished.set(uuid, message);
+    const message = this.#unfinished.getOrInsert(uuid, fresh);
     if (!isAmong(place, message.places)) message.places.push(place);
     message.isOverdue = false;
     this.#overdue.add(uuid, this.#scope.options.expireTimeOfIncompleteChunkedMessageMs || CHECK_MS, message);

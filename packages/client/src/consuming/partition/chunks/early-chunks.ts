@@ -13,8 +13,7 @@ export class EarlyChunks {
   readonly #byMessage = new BoundedMap<Map<number, ChunkPlace>>(MESSAGES_MAX);
 
   add(uuid: string, chunkId: number, place: ChunkPlace): void {
-    const chunks = this.#byMessage.get(uuid) ?? new Map<number, ChunkPlace>();
-    this.#byMessage.set(uuid, chunks.set(chunkId, place));
+    this.#byMessage.getOrInsertComputed(uuid, () => new Map()).set(chunkId, place);
   }
 
   /**

@@ -45,8 +45,7 @@ export class PendingChunks {
 
   /** Records a chunk that does not complete its message. */
   add(uuid: string, place: ChunkPlace): void {
-    const places = this.#received.get(uuid) ?? [];
-    this.#received.set(uuid, places);
+    const places = this.#received.getOrInsertComputed(uuid, () => []);
     if (!isAmong(place, places)) places.push(place);
     this.#lastMs = this.#scope.context.runtime.clock.monotonicMs();
     this.#checkLater();

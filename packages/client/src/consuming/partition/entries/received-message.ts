@@ -6,7 +6,7 @@ import {
   type MessageMetadata,
   type SingleMessageMetadata,
 } from "@pulsewire/protocol";
-import { type DataKey, fromBase64, keepUnwrapped } from "@pulsewire/runtime";
+import { type DataKey, keepUnwrapped } from "@pulsewire/runtime";
 import type { MemoryShare } from "../../../context/memory-limit.ts";
 import { copied, copiedBytes } from "../../../kit/copied.ts";
 import { shortTextBytes } from "../../../kit/short-text.ts";
@@ -278,7 +278,7 @@ export class ReceivedMessage implements Message<unknown>, AckPlace {
   get keyBytes(): Uint8Array | undefined {
     const { partitionKey, partitionKeyB64Encoded } = this.own;
     if (partitionKey === undefined) return undefined;
-    return partitionKeyB64Encoded === true ? fromBase64(partitionKey) : shortTextBytes(partitionKey);
+    return partitionKeyB64Encoded === true ? Uint8Array.fromBase64(partitionKey) : shortTextBytes(partitionKey);
   }
 
   get hasBase64EncodedKey(): boolean {

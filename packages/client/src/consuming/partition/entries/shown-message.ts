@@ -1,4 +1,3 @@
-import { toBase64 } from "@pulsewire/runtime";
 import { reasonOf } from "../../../errors/errors.ts";
 import type { Message } from "../../../messages/message.ts";
 
@@ -63,7 +62,7 @@ function readable(bytes: Uint8Array): string {
   try {
     return utf8.decode(bytes);
   } catch {
-    return `base64:${toBase64(bytes)}`;
+    return `base64:${bytes.toBase64()}`;
   }
 }
 

@@ -1,4 +1,3 @@
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import type { MemoryLimit, MemoryWaiter } from "../../../context/memory-limit.ts";
 import type { ConsumerSink } from "../wire/partition-scope.ts";
 
@@ -10,7 +9,7 @@ import type { ConsumerSink } from "../wire/partition-scope.ts";
 export class UncompressGate implements MemoryWaiter {
   readonly #memory: MemoryLimit;
   readonly #sink: Pick<ConsumerSink, "awaited">;
-  #waiting: { readonly bytes: number; readonly entered: Deferred<void> } | undefined;
+  #waiting: { readonly bytes: number; readonly entered: PromiseWithResolvers<void> } | undefined;
 
   /** `memory` counts the bytes in the receiver queues. */
   constructor(memory: MemoryLimit, sink: Pick<ConsumerSink, "awaited">) {
@@ -26,7 +25,7 @@ export class UncompressGate implements MemoryWaiter {
   /** Resolves when a payload of this size may be uncompressed. Returns `undefined` if that is possible immediately. */
   enter(bytes: number): Promise<void> | undefined {
     if (this.#isOpenFor(bytes)) return undefined;
-    const entered = deferred<void>();
+    const entered = Promise.withResolvers<void>();
     this.#waiting = { bytes, entered };
     this.#memory.notify(this);
     return entered.promise;

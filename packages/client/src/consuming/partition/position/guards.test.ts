@@ -1,5 +1,4 @@
 import { CommandSubscribeInitialPosition, CommandType, ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { MessageId } from "../../../messages/message-id.ts";
 import { ID_FOR_ALL_PARTITIONS } from "../../../reading/reader-options.ts";
@@ -583,7 +582,7 @@ describe("the jumps of an attachment", () => {
     const scope = { options: { type: "Exclusive", ...options }, sink: { onGap: (gap) => gaps.push(gap) } };
     const jumps = new Jumps(scope, { mayHaveRunOut }, (found) => {
       const text = found.map(({ from, to, looksBetween }) => textOf(from) + (looksBetween ? "..." : "-") + textOf(to));
-      checks.push({ text: text.join(" "), ...deferred() });
+      checks.push({ text: text.join(" "), ...Promise.withResolvers() });
       return checks.at(-1).promise;
     });
     jumps.compactedUpTo = compactedUpTo && placeAt(compactedUpTo);

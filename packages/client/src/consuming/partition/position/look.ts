@@ -1,5 +1,4 @@
 import type { Decoded, MessageMetadata } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import { consumerClosed, PulsarError, TimeoutError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
@@ -45,8 +44,8 @@ export async function look(
   { awaits, readCompacted }: LookOptions = {},
 ): Promise<Sight> {
   const { context, options, topic } = scope;
-  const arrived = deferred<SeenEntry>();
-  const closed = deferred<PulsarError>();
+  const arrived = Promise.withResolvers<SeenEntry>();
+  const closed = Promise.withResolvers<PulsarError>();
   const raw = await RawSubscription.open(connection, context.nextId(), {
     topic,
     subscription: temporaryName(context, options.subscription, "check"),

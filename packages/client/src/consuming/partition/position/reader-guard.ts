@@ -1,5 +1,5 @@
 import { EARLIEST } from "@pulsewire/protocol";
-import { type Deferred, deferred, type Timer } from "@pulsewire/runtime";
+import type { Timer } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import { ConnectionError, connectionLost } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
@@ -40,7 +40,7 @@ export class ReaderGuard {
   /** Set while entries have to wait for a check. Never rejects. */
   #checking: Promise<void> | undefined;
   /** Set until the first entry of an attachment has arrived. */
-  #first: Deferred<SeenEntry> | undefined;
+  #first: PromiseWithResolvers<SeenEntry> | undefined;
   /** Watches the entries of the latest attachment. */
   jumps: Jumps | undefined;
   /** The latest attempt to subscribe. */
@@ -87,7 +87,7 @@ export class ReaderGuard {
   async onSubscribed(connection: Connection, begin: () => void): Promise<void> {
     const { place } = this.#parts;
     const start = place.current;
-    const first = deferred<SeenEntry>();
+    const first = Promise.withResolvers<SeenEntry>();
     this.#first = first;
     const jumps: Jumps = new Jumps(this.#scope, this.#parts.permits, (found) =>
       this.#checkJumps(connection, jumps, found),
@@ -179,7 +179,7 @@ export class ReaderGuard {
   async #hold(check: Promise<void>): Promise<void> {
     const { consumer } = this.#scope;
     const { generation } = consumer;
-    const done = deferred<void>();
+    const done = Promise.withResolvers<void>();
     this.#checking = done.promise;
     try {
       await check;

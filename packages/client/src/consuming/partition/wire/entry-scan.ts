@@ -1,5 +1,4 @@
 import { isBatchSize, type ParsedEntry, parseEntry, verifyChecksum } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import { type PulsarError, TimeoutError } from "../../../errors/errors.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
@@ -32,7 +31,7 @@ export interface Scan {
 export async function scanEntries(scope: PartitionScope, connection: Connection, scan: Scan): Promise<boolean> {
   const { context, options, topic } = scope;
   const { clock } = context.runtime;
-  const done = deferred<boolean | PulsarError>();
+  const done = Promise.withResolvers<boolean | PulsarError>();
   let isOver = false;
   const end = (result: boolean | PulsarError): void => {
     isOver = true;

@@ -1,4 +1,3 @@
-import type { Deferred } from "@pulsewire/runtime";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
 import type { PulsarError } from "../../../errors/errors.ts";
@@ -88,7 +87,7 @@ export interface ConsumedPartition {
 
 /** The check of a durable position that one partition makes for the others. With `ask`, each has to make its own. */
 export interface SharedCheck {
-  readonly result: Deferred<"continue" | "replaced" | "ask">;
+  readonly result: PromiseWithResolvers<"continue" | "replaced" | "ask">;
   isTaken: boolean;
 }
 

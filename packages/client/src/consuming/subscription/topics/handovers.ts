@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, Timeout } from "@pulsewire/runtime";
+import { type Clock, Timeout } from "@pulsewire/runtime";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
 
 /** Maximum time in ms that another consumer waits for the application to finish its messages. */
@@ -11,8 +11,8 @@ const FINISH_MS = 30_000;
 export class Handovers {
   readonly #clock: Clock;
   readonly #leaving = new Set<object>();
-  readonly #closed: Deferred<"closed"> = deferred();
-  #settled: Deferred<void> = deferred();
+  readonly #closed: PromiseWithResolvers<"closed"> = Promise.withResolvers();
+  #settled: PromiseWithResolvers<void> = Promise.withResolvers();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -22,7 +22,7 @@ export class Handovers {
   onSettled(): void {
     if (this.#leaving.size === 0) return;
     this.#settled.resolve();
-    this.#settled = deferred();
+    this.#settled = Promise.withResolvers();
   }
 
   /** Ends all waits, because the consumer closes its partitions itself. */

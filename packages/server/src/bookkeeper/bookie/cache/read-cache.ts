@@ -33,11 +33,7 @@ export class ReadCache {
   put(entries: readonly LedgerEntry[], bytes: number): void {
     const [first] = entries;
     if (first === undefined || bytes > this.#maxBytes) return;
-    let ledger = this.#ledgers.get(first.ledgerId);
-    if (ledger === undefined) {
-      ledger = { entries: new Map(), blocks: new Set() };
-      this.#ledgers.set(first.ledgerId, ledger);
-    }
+    const ledger = this.#ledgers.getOrInsertComputed(first.ledgerId, () => ({ entries: new Map(), blocks: new Set() }));
     for (const entry of entries) ledger.entries.set(entry.entryId, entry);
     const block = { entries, bytes };
     ledger.blocks.add(block);

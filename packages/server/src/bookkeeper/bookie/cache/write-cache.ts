@@ -61,11 +61,6 @@ export class WriteCache {
   }
 
   #ledger(ledgerId: number): CachedLedger {
-    let ledger = this.#ledgers.get(ledgerId);
-    if (ledger === undefined) {
-      ledger = { entries: new Map(), lastEntryId: -1, inOrder: true };
-      this.#ledgers.set(ledgerId, ledger);
-    }
-    return ledger;
+    return this.#ledgers.getOrInsertComputed(ledgerId, () => ({ entries: new Map(), lastEntryId: -1, inOrder: true }));
   }
 }

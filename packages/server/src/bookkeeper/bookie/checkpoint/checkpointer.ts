@@ -1,4 +1,4 @@
-import { type Deferred, type Disk, deferred } from "@pulsewire/runtime";
+import type { Disk } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import { WriteCache } from "../cache/write-cache.ts";
 import { type DiskSpace, NoSpaceError } from "../disk-space.ts";
@@ -62,7 +62,7 @@ interface Frozen {
   /** The journal position up to which this state contains all records. Undefined keeps the previous position. */
   cut: Promise<JournalMark> | undefined;
   /** The call of `snapshot` that waits for this state. */
-  request: Deferred<StorageSnapshot> | undefined;
+  request: PromiseWithResolvers<StorageSnapshot> | undefined;
 }
 
 export interface CompactionRequest {
@@ -249,7 +249,7 @@ export class Checkpointer {
    * checkpoint is running. The caller must not delete ledgers until the promise settles.
    */
   snapshot(): Promise<StorageSnapshot> {
-    const request = deferred<StorageSnapshot>();
+    const request = Promise.withResolvers<StorageSnapshot>();
     const frozen = this.#freeze(request);
     this.checkpoint().catch((error: unknown) => {
       frozen.request = undefined;

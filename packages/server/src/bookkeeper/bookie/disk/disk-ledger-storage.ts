@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, Ring, type Timer } from "@pulsewire/runtime";
+import { type Clock, Ring, type Timer } from "@pulsewire/runtime";
 import type { LedgerEntry } from "../../wire/ledger-entry.ts";
 import type { ResultCode } from "../../wire/result-code.ts";
 import type { Checkpointer, StorageSnapshot } from "../checkpoint/checkpointer.ts";
@@ -75,7 +75,7 @@ export class DiskLedgerStorage implements LedgerStorage {
   #throttleTimer: Timer | undefined;
   #retryTimer: Timer | undefined;
   /** Resolves when ledgers can be deleted again. */
-  #deletions: Deferred<void> | undefined;
+  #deletions: PromiseWithResolvers<void> | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(parts: StorageParts) {
@@ -238,7 +238,7 @@ export class DiskLedgerStorage implements LedgerStorage {
 
   /** Postpones the deletion of ledgers until the returned function is called. */
   postponeDeletions(): () => void {
-    const postponed = deferred<void>();
+    const postponed = Promise.withResolvers<void>();
     this.#deletions = postponed;
     return () => {
       if (this.#deletions === postponed) this.#deletions = undefined;

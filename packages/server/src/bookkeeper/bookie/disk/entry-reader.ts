@@ -91,11 +91,9 @@ export class EntryReader {
     const cached = this.#cache.get(run.ledgerId, entryId);
     if (cached !== undefined) return cached;
     const place = `${run.logId}:${run.offset}:${run.lengthBytes}`;
-    let reading = this.#reading.get(place);
-    if (reading === undefined) {
-      reading = this.#readAndCache(run).finally(() => this.#reading.delete(place));
-      this.#reading.set(place, reading);
-    }
+    const reading = this.#reading.getOrInsertComputed(place, () =>
+      this.#readAndCache(run).finally(() => this.#reading.delete(place)),
+    );
     const block = await reading;
     if (block === undefined) return "moved";
     return block.entries[entryId - run.firstEntryId] ?? "damaged";

@@ -56,9 +56,7 @@ export async function salvageEntries(options: SalvageOptions): Promise<Map<numbe
       // The payload is a view of a larger block, which the cache would otherwise keep in memory.
       const growthBytes = checkpointer.put({ ...entry, payload: new Uint8Array(entry.payload) });
       table.added(entry, isCounted ? 0 : growthBytes, true);
-      const ids = added.get(ledgerId) ?? [];
-      appendId(ids, entryId);
-      added.set(ledgerId, ids);
+      appendId(added.getOrInsert(ledgerId, []), entryId);
       await options.checkpointIfDue();
     }
     for (const [id, ledger] of ledgers) {

@@ -74,8 +74,11 @@ class DamagedStorage {
 
   async #addSome(ledgerId: number, recovery: boolean): Promise<void> {
     this.#lastId = Math.max(this.#lastId, ledgerId);
-    const ledger = this.#ledgers.get(ledgerId) ?? { stored: new Set(), fenced: false, deleted: false };
-    this.#ledgers.set(ledgerId, ledger);
+    const ledger = this.#ledgers.getOrInsertComputed(ledgerId, () => ({
+      stored: new Set(),
+      fenced: false,
+      deleted: false,
+    }));
     const first = recovery ? this.#random.integer(4) : ledger.stored.size;
     const ids = Array.from({ length: 1 + this.#random.integer(4) }, (_, i) => first + i);
     const entries = ids.map((entryId) => entryOf(ledgerId, entryId, textOf(ledgerId, entryId)));

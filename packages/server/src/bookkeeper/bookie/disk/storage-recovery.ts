@@ -288,9 +288,7 @@ async function entriesAfter(
   const ledgers = new Map<number, EntryRange[]>();
   for await (const run of decodedRuns(index.records())) {
     if (run.logId !== logId || run.offset + run.lengthBytes <= offset) continue;
-    const ranges = ledgers.get(run.ledgerId) ?? [];
-    ranges.push([run.firstEntryId, run.firstEntryId + run.count - 1]);
-    ledgers.set(run.ledgerId, ranges);
+    ledgers.getOrInsertComputed(run.ledgerId, () => []).push([run.firstEntryId, run.firstEntryId + run.count - 1]);
   }
   return Array.from(ledgers, ([ledgerId, ranges]) => [ledgerId, unionOf(ranges)]);
 }

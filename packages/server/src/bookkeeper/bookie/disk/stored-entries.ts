@@ -60,8 +60,7 @@ async function readRun(logs: EntryLogs, run: Run, { intact, unreadableByLog }: F
   for (let i = 0; i < run.count; i++) {
     let ids = intact;
     if (block?.entries[i] === undefined) {
-      ids = unreadableByLog.get(run.logId) ?? [];
-      unreadableByLog.set(run.logId, ids);
+      ids = unreadableByLog.getOrInsert(run.logId, []);
     }
     appendId(ids, run.firstEntryId + i);
   }

@@ -1,4 +1,4 @@
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { describe, expect, it, vi } from "vitest";
 import { entryOf } from "../records/entry-fixture.ts";
 import { RecordKind } from "../records/entry-record.ts";
@@ -39,7 +39,7 @@ async function opened(settings = {}, disk = new RecordingDisk(), fileId = 1) {
     },
     /** Delays a change of the disk until the result is resolved or rejected. */
     hold(wanted) {
-      const gate = deferred();
+      const gate = Promise.withResolvers();
       disk.before = (change) => (change === wanted ? gate.promise : undefined);
       return gate;
     },

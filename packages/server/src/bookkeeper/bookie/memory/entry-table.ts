@@ -38,11 +38,7 @@ export class EntryTable {
 
   #chunkFor(index: number): Int32Array {
     if (index === this.#lastIndex) return this.#lastChunk;
-    let chunk = this.#chunks.get(index);
-    if (chunk === undefined) {
-      chunk = new Int32Array(CHUNK_SIZE).fill(NONE);
-      this.#chunks.set(index, chunk);
-    }
+    const chunk = this.#chunks.getOrInsertComputed(index, () => new Int32Array(CHUNK_SIZE).fill(NONE));
     this.#lastIndex = index;
     this.#lastChunk = chunk;
     return chunk;

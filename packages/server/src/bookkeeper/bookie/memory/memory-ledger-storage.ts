@@ -62,8 +62,7 @@ export class MemoryLedgerStorage implements LedgerStorage {
     for (const [ledgerId, { shared, entries: own, ...state }] of this.#ledgers) {
       const entries = new Map(shared);
       for (const [entryId, reference] of own.entries()) {
-        const entry = seen.get(reference) ?? this.#pool.get(reference);
-        seen.set(reference, entry);
+        const entry = seen.getOrInsertComputed(reference, () => this.#pool.get(reference));
         if (isThenable(entry)) reads.push(this.#readInto(entries, entryId, reference, entry));
         else entries.set(entryId, entry);
       }
@@ -207,11 +206,14 @@ export class MemoryLedgerStorage implements LedgerStorage {
 
   #ledger(ledgerId: number): MemoryLedger {
     if (ledgerId === this.#lastId && this.#lastLedger !== undefined) return this.#lastLedger;
-    let ledger = this.#ledgers.get(ledgerId);
-    if (ledger === undefined) {
-      ledger = { shared: undefined, entries: new EntryTable(), bytes: 0, fenced: false, empty: true, lac: -1 };
-      this.#ledgers.set(ledgerId, ledger);
-    }
+    const ledger = this.#ledgers.getOrInsertComputed(ledgerId, () => ({
+      shared: undefined,
+      entries: new EntryTable(),
+      bytes: 0,
+      fenced: false,
+      empty: true,
+      lac: -1,
+    }));
     this.#lastId = ledgerId;
     this.#lastLedger = ledger;
     return ledger;

@@ -1,4 +1,4 @@
-import { pemText, toBase64 } from "@pulsewire/runtime";
+import { pemText } from "@pulsewire/runtime";
 import { decodePemFile, getBOMEncoding } from "@pulsewire/runtime/decode-text";
 import { type CryptoKey, errors, importSPKI, type JWTPayload, jwtVerify } from "jose";
 import { type AccessSettings, SEVERAL_ROLES } from "../../settings/access-settings.ts";
@@ -122,9 +122,7 @@ async function publicKey({ tokenPublicAlg }: AccessSettings, source: KeySource):
   }
   const keys = new Map<string, Promise<CryptoKey>>();
   const keyFor = (algorithm: string): Promise<CryptoKey> => {
-    const key = keys.get(algorithm) ?? importSPKI(pem, algorithm);
-    keys.set(algorithm, key);
-    return key;
+    return keys.getOrInsertComputed(algorithm, () => importSPKI(pem, algorithm));
   };
   try {
     await keyFor(tokenPublicAlg);
@@ -139,5 +137,5 @@ export function pemOf({ name, bytes }: KeySource, label: "PUBLIC KEY" | "PRIVATE
   const text = pemText(decodePemFile(bytes, name));
   const block = new RegExp(`-----BEGIN ${label}-----[^-]*-----END ${label}-----`).exec(text)?.[0];
   if (block !== undefined) return block;
-  return `-----BEGIN ${label}-----\n${toBase64(bytes)}\n-----END ${label}-----`;
+  return `-----BEGIN ${label}-----\n${bytes.toBase64()}\n-----END ${label}-----`;
 }

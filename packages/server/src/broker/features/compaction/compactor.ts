@@ -17,12 +17,7 @@ class EntryMarks {
   readonly #ledgers = new Map<number, EntryBitset>();
 
   add(ledgerId: number, entryId: number): void {
-    let entries = this.#ledgers.get(ledgerId);
-    if (entries === undefined) {
-      entries = new EntryBitset();
-      this.#ledgers.set(ledgerId, entries);
-    }
-    entries.add(entryId);
+    this.#ledgers.getOrInsertComputed(ledgerId, () => new EntryBitset()).add(entryId);
   }
 
   has({ ledgerId, entryId }: Position): boolean {

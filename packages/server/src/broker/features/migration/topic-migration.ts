@@ -1,5 +1,4 @@
 import { ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { BrokerError } from "../../broker-error.ts";
 import type { ClusterUrls } from "../../policies/cluster-migration.ts";
 import type { EffectivePolicies } from "../../policies/effective-policies.ts";
@@ -143,7 +142,7 @@ export class TopicMigration implements TopicFeature, MigrationHooks {
         this.#state = { kind: "here" };
         return;
       }
-      const ended = deferred<void>();
+      const ended = Promise.withResolvers<void>();
       this.#state = { kind: "moving", ended: ended.promise };
       try {
         // A terminated topic accepts no messages, so its producers have to wait.

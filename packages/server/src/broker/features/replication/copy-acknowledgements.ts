@@ -1,5 +1,5 @@
 import { parseEntry } from "@pulsewire/protocol";
-import { type Clock, deferred, Timeout } from "@pulsewire/runtime";
+import { type Clock, Timeout } from "@pulsewire/runtime";
 import { comparePositions, type ManagedCursor, type Position } from "../../../managed-ledger/index.ts";
 import { sourcePositionOf } from "../../topic/publishing/remote-producer.ts";
 import type { RemoteCluster, RemoteConsumer } from "./remote-cluster.ts";
@@ -31,7 +31,7 @@ export interface CopyAcknowledgementsOptions {
  */
 export async function copyAcknowledgements(options: CopyAcknowledgementsOptions): Promise<boolean> {
   const { remote, topic, subscription, after } = options;
-  const broken = deferred<never>();
+  const broken = Promise.withResolvers<never>();
   // The error is only relevant while the copy waits for something.
   broken.promise.catch(() => undefined);
   const onClosed = (error: Error): void => broken.reject(error);
@@ -60,7 +60,7 @@ class ReplicatedEntries {
   #acknowledged: Position[] = [];
   #messages = 0;
   #hasEnded = false;
-  #round = deferred<void>();
+  #round = Promise.withResolvers<void>();
 
   constructor(options: CopyAcknowledgementsOptions) {
     this.#options = options;
@@ -75,7 +75,7 @@ class ReplicatedEntries {
     if (comparePositions(last, this.#end) < 0) this.#end = last;
     while (!this.#hasEnded) {
       this.#messages = 0;
-      this.#round = deferred();
+      this.#round = Promise.withResolvers();
       reader.request(ROUND_MESSAGES);
       await this.#received();
       const acknowledged = this.#acknowledged;

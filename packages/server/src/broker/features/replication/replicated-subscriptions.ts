@@ -68,9 +68,9 @@ export class ReplicatedSubscriptions {
     const { localPosition, positions } = markerOf(entry) ?? {};
     if (localPosition === undefined || positions === undefined) return;
     const max = this.#options.settings.replicatedSubscriptionsSnapshotMaxCachedPerSubscription;
-    const cache = this.#caches.get(subscription) ?? new SnapshotCache(max);
-    this.#caches.set(subscription, cache);
-    cache.add({ local: localPosition, others: positions });
+    this.#caches
+      .getOrInsertComputed(subscription, () => new SnapshotCache(max))
+      .add({ local: localPosition, others: positions });
   }
 
   /** Called when messages of a subscription were acknowledged. */

@@ -1,5 +1,4 @@
 import { ServerError } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { beforeEach, describe, expect, it } from "vitest";
 import { StorageFixture, type StorageNode } from "../../../managed-ledger/storage-fixture.ts";
 import { TransactionCoordinator } from "./coordinator.ts";
@@ -99,7 +98,7 @@ describe("a transaction coordinator", () => {
     const coordinator = await open();
     const id = await coordinator.begin(1000, undefined);
     await coordinator.addTopics(id, [topic]);
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     answer = () => promise;
     const ends = [coordinator.end(id, "commit"), coordinator.end(id, "commit")];
     await expect(coordinator.end(id, "abort")).rejects.toMatchObject({ code: ServerError.InvalidTxnStatus });

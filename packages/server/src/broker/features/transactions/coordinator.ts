@@ -254,12 +254,9 @@ export class TransactionCoordinator {
   }
 
   #end(id: number, action: TransactionAction, isFirst: boolean): Promise<void> {
-    let ending = this.#endings.get(id);
-    if (ending === undefined) {
-      ending = this.#finish(id, action, isFirst).finally(() => this.#endings.delete(id));
-      this.#endings.set(id, ending);
-    }
-    return ending;
+    return this.#endings.getOrInsertComputed(id, () =>
+      this.#finish(id, action, isFirst).finally(() => this.#endings.delete(id)),
+    );
   }
 
   async #finish(id: number, action: TransactionAction, isFirst: boolean): Promise<void> {

@@ -69,12 +69,7 @@ export class TransactionCoordinators {
     await this.#options.checkOwnership(partitionOf(id));
     const loaded = this.#loaded.get(id);
     if (loaded !== undefined) return loaded;
-    let loading = this.#loading.get(id);
-    if (loading === undefined) {
-      loading = this.#open(id).finally(() => this.#loading.delete(id));
-      this.#loading.set(id, loading);
-    }
-    return loading;
+    return this.#loading.getOrInsertComputed(id, () => this.#open(id).finally(() => this.#loading.delete(id)));
   }
 
   /** Closes all coordinators. Their transactions continue on the brokers that load them next. */

@@ -120,12 +120,9 @@ export class TransactionBuffer {
   end(id: TransactionId, action: TransactionAction): Promise<void> {
     const key = formatTransactionId(id);
     if (!this.has(id)) return Promise.resolve();
-    let ending = this.#endings.get(key);
-    if (ending === undefined) {
-      ending = this.#end(id, key, action).finally(() => this.#endings.delete(key));
-      this.#endings.set(key, ending);
-    }
-    return ending;
+    return this.#endings.getOrInsertComputed(key, () =>
+      this.#end(id, key, action).finally(() => this.#endings.delete(key)),
+    );
   }
 
   /** Returns whether the topic has messages of a transaction that has not ended. */

@@ -35,8 +35,7 @@ export async function bundleLoadsOf(
   const loads = new Map<string, BundleLoad>();
   await inTurns(clock, topics, async (topic) => {
     const bundle = await bundleOf(topic.name);
-    const load = loads.get(bundle.name) ?? emptyLoad(bundle);
-    loads.set(bundle.name, load);
+    const load = loads.getOrInsertComputed(bundle.name, () => emptyLoad(bundle));
     load.topics++;
     load.producers += topic.producers;
     load.consumers += topic.consumers;

@@ -1,5 +1,4 @@
 import { TopicName } from "@pulsewire/protocol";
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import { expect, it, vi } from "vitest";
 import { MetadataSession } from "../../../metadata/metadata-session.ts";
 import type { Broker } from "../../broker.ts";
@@ -15,7 +14,7 @@ async function startTwice(fixture: ScalableFixture) {
   const { controllers } = broker.scalable;
   const { scalableTopics } = broker.resources;
   const read = scalableTopics.stored.bind(scalableTopics);
-  const stored: Deferred<ScalableTopic | undefined> = deferred();
+  const stored: PromiseWithResolvers<ScalableTopic | undefined> = Promise.withResolvers();
   scalableTopics.stored = () => stored.promise;
   const earlier = controllers.serve(topic);
   scalableTopics.stored = read;
@@ -106,7 +105,7 @@ it("a broker that closes during a retry resigns", async () => {
   await using fixture = await ScalableFixture.start();
   const { controllers, resources } = await failToStart(fixture);
   const stored = await resources.scalableTopics.stored(topic);
-  const reading = deferred();
+  const reading = Promise.withResolvers();
   vi.spyOn(resources.scalableTopics, "stored").mockReturnValue(reading.promise);
   await fixture.runtime.clock.advance(2000);
   await controllers.close();

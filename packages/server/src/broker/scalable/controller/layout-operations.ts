@@ -26,8 +26,6 @@ export class LayoutOperations {
   add({ operation, trigger, error }: LayoutOperation): void {
     const status = error === undefined ? "success" : "failure";
     const key = [operation, trigger, status].join();
-    const known = this.#totals.get(key);
-    if (known === undefined) this.#totals.set(key, { operation, trigger, status, total: 1 });
-    else known.total++;
+    this.#totals.getOrInsert(key, { operation, trigger, status, total: 0 }).total++;
   }
 }

@@ -39,16 +39,12 @@ export class SegmentAssignments {
   #segment({ segment, isShared }: AssignedSegment): Assigned {
     const { segmentId, hashRange, entryBucketSplits } = segment;
     const key = `${segmentId} ${isShared}`;
-    const existing = this.#segments.get(key);
-    if (existing !== undefined) return existing;
-    const created = {
+    return this.#segments.getOrInsertComputed(key, () => ({
       segmentId,
       hashStart: hashRange.start,
       hashEnd: hashRange.end,
       segmentTopic: segmentName(this.#topic, segment),
       bucketRanges: isShared ? bucketRanges(entryBucketSplits) : [],
-    };
-    this.#segments.set(key, created);
-    return created;
+    }));
   }
 }

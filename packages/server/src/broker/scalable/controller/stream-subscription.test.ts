@@ -1,5 +1,5 @@
 import { type ScalableConsumerAssignment, TopicName } from "@pulsewire/protocol";
-import { deferred, ManualClock } from "@pulsewire/runtime";
+import { ManualClock } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import type { Segment } from "../../resources/scalable-topics.ts";
 import { bucketSplits } from "../hash-ranges.ts";
@@ -59,7 +59,7 @@ it.each([
   ["removes a consumer that joins while its subscription is deleted", false, []],
 ])("%s", async (_, hasMoved, expected) => {
   const stored = new Set<string>();
-  const storing = deferred<void>();
+  const storing = Promise.withResolvers<void>();
   const consumers = {
     addConsumer: async (_subscription: string, _type: string, consumer: string) => {
       await storing.promise;

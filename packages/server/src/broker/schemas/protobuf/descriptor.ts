@@ -17,8 +17,7 @@ export class Descriptor {
       const tag = reader.uint32();
       const [field, wireType] = [tag >>> 3, tag & 7];
       if (field === 0) throw new TypeError("the descriptor has a field with the number 0");
-      const values = this.#fields.get(field) ?? [];
-      this.#fields.set(field, values);
+      const values = this.#fields.getOrInsertComputed(field, () => []);
       if (wireType === 0) values.push(reader.int32());
       else if (wireType === 2) values.push(reader.bytes());
       else reader.skipType(wireType);

@@ -40,11 +40,9 @@ export function chooseActive<C extends ActiveCandidate>(
 const pointsOfConsumers = new WeakMap<ActiveCandidate, readonly number[]>();
 
 function pointsOf(candidate: ActiveCandidate): readonly number[] {
-  const known = pointsOfConsumers.get(candidate);
-  if (known !== undefined) return known;
-  const points = Array.from({ length: POINTS }, (_, i) => murmur3Hash(candidate.options.consumerName + i));
-  pointsOfConsumers.set(candidate, points);
-  return points;
+  return pointsOfConsumers.getOrInsertComputed(candidate, () =>
+    Array.from({ length: POINTS }, (_, i) => murmur3Hash(candidate.options.consumerName + i)),
+  );
 }
 
 /** Returns the owner of the first point at or after a hash. */

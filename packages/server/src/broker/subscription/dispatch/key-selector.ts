@@ -51,8 +51,7 @@ export class NameIndexes {
 
   /** Returns the lowest number that no other consumer with this name has. */
   take({ options: { consumerName } }: Holder): number {
-    const taken = this.#taken.get(consumerName) ?? [];
-    this.#taken.set(consumerName, taken);
+    const taken = this.#taken.getOrInsertComputed(consumerName, () => []);
     const free = taken.indexOf(false);
     const index = free < 0 ? taken.length : free;
     taken[index] = true;

@@ -111,11 +111,7 @@ export class KeySharedDispatcher extends QueueDispatcher {
         this.replay.add(entry, hash);
         continue;
       }
-      let share = shares.get(consumer);
-      if (share === undefined) {
-        share = new Share(consumer);
-        shares.set(consumer, share);
-      }
+      const share = shares.getOrInsertComputed(consumer, () => new Share(consumer));
       this.assign(entry, hash, share);
     }
     for (const share of shares.values()) this.send(share);

@@ -89,8 +89,7 @@ export class PositionMap<V extends NonNullable<unknown>> {
 
   #create(ledgerId: number, entryId: number): Page<V> {
     const page: Page<V> = { ledgerId, firstEntryId: startOfPage(entryId), values: new Array(PAGE_SIZE), count: 0 };
-    const pages = this.#ledgers.get(ledgerId) ?? new Map<number, Page<V>>();
-    this.#ledgers.set(ledgerId, pages.set(page.firstEntryId, page));
+    this.#ledgers.getOrInsertComputed(ledgerId, () => new Map()).set(page.firstEntryId, page);
     this.#use(page);
     return page;
   }

@@ -33,9 +33,7 @@ export class ReplayQueue {
     this.#all.add(place);
     if (hash === NO_HASH) this.#withoutHash++;
     else {
-      const peers = this.#perHash.get(hash) ?? new SortedPositions();
-      this.#perHash.set(hash, peers);
-      peers.add(place);
+      this.#perHash.getOrInsertComputed(hash, () => new SortedPositions()).add(place);
     }
     return true;
   }

@@ -1,5 +1,4 @@
 import { asciiKeyOf, type Decoded, type MessageMetadata, murmur3Hash } from "@pulsewire/protocol";
-import { fromBase64 } from "@pulsewire/runtime";
 import type { Entry } from "../../../managed-ledger/index.ts";
 
 /** Key hashes are in [1, 65535]. 0 stands for "none", as in Pulsar. */
@@ -35,7 +34,7 @@ export function entryHash(metadata: Decoded<MessageMetadata>): number {
 
 function decodedKey(text: string): Uint8Array {
   try {
-    return fromBase64(text);
+    return Uint8Array.fromBase64(text);
   } catch {
     // Use the text itself as the key if it is not valid base64, so that all messages with this key still go to one
     // consumer.

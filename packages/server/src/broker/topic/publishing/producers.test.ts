@@ -1,5 +1,4 @@
 import { ProducerAccessMode, ServerError, TopicName } from "@pulsewire/protocol";
-import { deferred } from "@pulsewire/runtime";
 import { describe, expect, it } from "vitest";
 import { BrokerError } from "../../broker-error.ts";
 import { AttachedProducer, type ProducerSession, type ProducerTopic } from "./producer.ts";
@@ -24,7 +23,7 @@ describe.each(["Shared", "Exclusive", "WaitForExclusive"] as const)("a producer 
       storeEpoch: async () => undefined,
       topicEpoch: undefined,
     });
-    const isAlive = deferred<boolean>();
+    const isAlive = Promise.withResolvers<boolean>();
     const old = producerWith(ProducerAccessMode[mode], isAlive.promise);
     await producers.add(old, undefined);
     const next = producerWith(ProducerAccessMode[mode], Promise.resolve(true));

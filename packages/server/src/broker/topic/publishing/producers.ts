@@ -1,5 +1,4 @@
 import { ProducerAccessMode, ServerError, type TopicName } from "@pulsewire/protocol";
-import { type Deferred, deferred } from "@pulsewire/runtime";
 import { BrokerError } from "../../broker-error.ts";
 import { hostOf } from "../../limits/client-limits.ts";
 import type { AttachedProducer } from "./producer.ts";
@@ -8,7 +7,7 @@ interface Waiting {
   producer: AttachedProducer;
   /** The epoch that the client sent. */
   topicEpoch: number | undefined;
-  granted: Deferred<void>;
+  granted: PromiseWithResolvers<void>;
 }
 
 /** The result of adding a producer. */
@@ -177,7 +176,7 @@ export class Producers {
 
   async #addWaiting(producer: AttachedProducer, topicEpoch: number | undefined): Promise<Admission> {
     if (this.#exclusive !== undefined || this.#byName.size > 0) {
-      const waiting: Waiting = { producer, topicEpoch, granted: deferred<void>() };
+      const waiting: Waiting = { producer, topicEpoch, granted: Promise.withResolvers<void>() };
       this.#waiting.push(waiting);
       return { waiting: waiting.granted.promise };
     }

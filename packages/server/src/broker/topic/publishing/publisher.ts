@@ -1,6 +1,6 @@
 import { ServerError } from "@pulsewire/protocol";
 import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
-import { type Clock, type Deferred, deferred } from "@pulsewire/runtime";
+import type { Clock } from "@pulsewire/runtime";
 import type { ManagedLedger, ManagedLedgerError, Position } from "../../../managed-ledger/index.ts";
 import type { AppendListener } from "../../../managed-ledger/managed-ledger.ts";
 import { isPlain } from "../../../managed-ledger/position.ts";
@@ -52,7 +52,7 @@ export class Publisher {
   #deduplication: Deduplication | undefined;
   #underWay = 0;
   #failing = false;
-  #idle: Deferred<void> | undefined;
+  #idle: PromiseWithResolvers<void> | undefined;
   /** Acknowledged messages and bytes, including discarded duplicates, as in Pulsar. */
   msgInCounter = 0;
   bytesInCounter = 0;
@@ -75,7 +75,7 @@ export class Publisher {
   /** Resolves when no result is pending. */
   async whenIdle(): Promise<void> {
     if (this.#underWay === 0) return;
-    this.#idle ??= deferred();
+    this.#idle ??= Promise.withResolvers();
     await this.#idle.promise;
   }
 

@@ -74,11 +74,9 @@ export class Subscriptions {
   ): Promise<Subscription> {
     const found = this.#byName.get(name);
     if (found !== undefined) return Promise.resolve(found);
-    const underWay = this.#opening.get(name);
-    if (underWay !== undefined) return underWay;
-    const opening = this.#open(name, initialPosition, properties).finally(() => this.#opening.delete(name));
-    this.#opening.set(name, opening);
-    return opening;
+    return this.#opening.getOrInsertComputed(name, () =>
+      this.#open(name, initialPosition, properties).finally(() => this.#opening.delete(name)),
+    );
   }
 
   async #open(

@@ -79,8 +79,7 @@ function topicsOf({ ledgers, cluster }: Survey): TopicReport[] {
     if (ledger.use === undefined || origin === undefined) continue;
     const topic = topicNameOfLedger(origin.ledgerName);
     const empty: TopicReport = { topic, status: "whole", intactEntries: 0, healableEntries: 0, lost: [], givenUp: [] };
-    const report = topics.get(topic) ?? empty;
-    topics.set(topic, report);
+    const report = topics.getOrInsert(topic, empty);
     if (cluster.transactional.has(origin.ledgerName)) report.hasTransactions = true;
     addLedger(report, ledger, origin.cursorName);
   }

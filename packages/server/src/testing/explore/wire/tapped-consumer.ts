@@ -145,7 +145,7 @@ export class TappedConsumer {
     for (const id of ids) if (!id.ackSet?.length) this.#delivered.delete(entryKey(id));
     if (isInTransaction) {
       const { topic, subscription } = this.#body;
-      transactional.set(topic, (transactional.get(topic) ?? new Set<string>()).add(subscription));
+      transactional.getOrInsert(topic, new Set()).add(subscription);
       if (subject !== undefined) transactions.set(transactionKey(body), subject);
     } else if (this.#state === "detached") {
       this.#pretend(body);
