@@ -73,8 +73,8 @@ it("the manual names the current version, also in each tarball", () => {
 
 /** The flags of runtimes, bundlers, package managers, examples and the benchmarks. */
 const OTHER_FLAGS =
-  "--accept-gaps --allow-env --allow-net --clear-screen --compile --conditions --format --hot --ignore-scripts --only " +
-  "--rounds --run --splitting --tls-min-v1";
+  "--accept-gaps --allow-env --allow-net --compile --conditions --experimental-vm-modules --format --hot --ignore-scripts --only " +
+  "--rounds --run --splitting --tls-min-v1 --watch-preserve-output";
 
 it("running text names only flags that the sources have", () => {
   const flagsIn = (text) => new Set(text.match(/(?<![\w-])--[a-z][a-z0-9-]*/g));
