@@ -448,7 +448,6 @@ declare class Topics {
     removeBacklogQuota(topic: string, type?: BacklogQuotaType, options?: PolicyOptions): Promise<void>;
 }
 declare class AdminError extends PulsarError {
-    static readonly name: string;
     readonly status: number;
     readonly reason: string;
     readonly topic: string | undefined;

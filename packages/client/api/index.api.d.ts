@@ -103,14 +103,12 @@ interface SubscriptionDefinition<T = Uint8Array> extends Readonly<ConsumerOption
 }
 declare function defineSubscription<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): SubscriptionDefinition<T>;
 declare class FinalError extends Error {
-    static readonly name: string;
     constructor(message: string, options?: ErrorOptions);
 }
 interface UnavailableErrorOptions extends ErrorOptions {
     retryAfterMs?: number | undefined;
 }
 declare class UnavailableError extends Error {
-    static readonly name: string;
     readonly retryAfterMs: number | undefined;
     constructor(message: string, options?: UnavailableErrorOptions);
 }

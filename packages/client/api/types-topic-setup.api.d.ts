@@ -84,7 +84,6 @@ interface PulsarErrorOptions extends ErrorOptions {
     serverError?: ServerErrorName | undefined;
 }
 declare class PulsarError extends Error {
-    static readonly name: string;
     readonly code: PulsarErrorCode;
     readonly serverError: ServerErrorName | undefined;
     readonly retryable: boolean;
@@ -92,26 +91,20 @@ declare class PulsarError extends Error {
     constructor(code: PulsarErrorCode, detail: string, options?: PulsarErrorOptions);
 }
 declare class InvalidConfigurationError extends PulsarError {
-    static readonly name: string;
     constructor(detail: string, options?: ErrorOptions);
 }
 declare class ConnectionError extends PulsarError {
-    static readonly name: string;
 }
 declare class TimeoutError extends PulsarError {
-    static readonly name: string;
     constructor(detail: string, options?: ErrorOptions);
 }
 declare class SchemaError extends PulsarError {
-    static readonly name: string;
 }
 declare class AlreadyClosedError extends PulsarError {
-    static readonly name: string;
     constructor(detail: string);
 }
 declare class ServerResponseError extends PulsarError {
     #private;
-    static readonly name: string;
     constructor(error: number, detail: string);
 }
 interface ClientCertificate {

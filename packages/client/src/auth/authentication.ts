@@ -147,8 +147,10 @@ export function bindAuthentication(
 
 /** The error of an authentication that threw or rejected. Its source, such as a web service, may work again. */
 export class CredentialsError extends PulsarError {
-  /** The class is internal, so applications see the name of its base class. */
-  static override readonly name: string = "PulsarError";
+  static {
+    // The class is internal, so applications see the name of its base class.
+    Object.defineProperty(CredentialsError, "name", { value: PulsarError.name });
+  }
 
   constructor(methodName: string, cause: unknown) {
     const detail = `the authentication (${methodName}) failed to return credentials: ${reasonOf(cause)}`;

@@ -30,9 +30,6 @@ export class PulsarError extends Error {
     shareIdentity(PulsarError, "PulsarError");
   }
 
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "PulsarError";
-
   /** Identifies the kind of error. Stable across versions. */
   readonly code: PulsarErrorCode;
   /** The name of the broker's error, if the broker reported it. */
@@ -61,9 +58,6 @@ export class InvalidConfigurationError extends PulsarError {
     shareIdentity(InvalidConfigurationError, "InvalidConfigurationError");
   }
 
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "InvalidConfigurationError";
-
   /** Creates an error with code `InvalidConfiguration`. */
   constructor(detail: string, options?: ErrorOptions) {
     super("InvalidConfiguration", detail, options);
@@ -75,9 +69,6 @@ export class ConnectionError extends PulsarError {
   static {
     shareIdentity(ConnectionError, "ConnectionError");
   }
-
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "ConnectionError";
 }
 
 /** Thrown when an operation exceeds its time limit. */
@@ -85,9 +76,6 @@ export class TimeoutError extends PulsarError {
   static {
     shareIdentity(TimeoutError, "TimeoutError");
   }
-
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "TimeoutError";
 
   /** Creates an error with code `Timeout`. */
   constructor(detail: string, options?: ErrorOptions) {
@@ -103,9 +91,6 @@ export class SchemaError extends PulsarError {
   static {
     shareIdentity(SchemaError, "SchemaError");
   }
-
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "SchemaError";
 }
 
 /** Thrown when an operation is called on a closed client, producer, consumer or reader. */
@@ -113,9 +98,6 @@ export class AlreadyClosedError extends PulsarError {
   static {
     shareIdentity(AlreadyClosedError, "AlreadyClosedError");
   }
-
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "AlreadyClosedError";
 
   /** Creates an error with code `AlreadyClosed`. */
   constructor(detail: string) {
@@ -128,9 +110,6 @@ export class ServerResponseError extends PulsarError {
   static {
     shareIdentity(ServerResponseError, "ServerResponseError");
   }
-
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "ServerResponseError";
 
   readonly #error: number;
   readonly #detail: string;

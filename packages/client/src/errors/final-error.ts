@@ -16,9 +16,6 @@ export class FinalError extends Error {
     shareIdentity(FinalError, "FinalError");
   }
 
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "FinalError";
-
   /** Creates an error with a description, and optionally its `cause`. */
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);

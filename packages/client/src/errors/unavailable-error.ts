@@ -24,9 +24,6 @@ export class UnavailableError extends Error {
     shareIdentity(UnavailableError, "UnavailableError");
   }
 
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "UnavailableError";
-
   /** The requested time in ms until the next try, if any. */
   readonly retryAfterMs: number | undefined;
 

@@ -14,8 +14,17 @@ interface Sockets {
   ): StreamSocket & { readonly opened: Promise<unknown>; readonly closed: Promise<unknown> };
 }
 
-/** The name is not in the import itself, so that bundlers for other platforms do not look for the module. */
-const SOCKETS: string = ["cloudflare", "sockets"].join(":");
+/** The name is not in the import itself, so that most bundlers for other platforms do not look for the module. */
+const SOCKETS: string = "cloudflare:sockets";
+
+/** Metro needs a name that it can evaluate, and accepts a missing module only inside `try`. */
+async function loadSockets(): Promise<Sockets> {
+  try {
+    return await import(/* webpackIgnore: true */ /* @vite-ignore */ SOCKETS);
+  } catch (cause) {
+    throw new NetworkError("Unsupported", `cannot load ${SOCKETS}; use a ws:// or wss:// URL`, { cause });
+  }
+}
 
 /** Throws if the address has a TLS setting that workerd would ignore. */
 function checkTls({ host, tls = {} }: TlsAddress): void {
@@ -33,7 +42,7 @@ function checkTls({ host, tls = {} }: TlsAddress): void {
 /** Connects over TCP or TLS in workerd, the runtime of Cloudflare Workers. Rejects with a `NetworkError`. */
 export async function connectSocket(address: TcpAddress | TlsAddress, options: ConnectOptions): Promise<Channel> {
   if (address.transport === "tls") checkTls(address);
-  const sockets: Sockets = await import(/* webpackIgnore: true */ /* @vite-ignore */ SOCKETS);
+  const sockets = await loadSockets();
   const { host, port, transport } = address;
   const { timeoutMs = 10_000, signal } = options;
   const hostname = host.includes(":") ? `[${host}]` : host;

@@ -18,9 +18,6 @@ export class AdminError extends PulsarError {
     shareIdentity(AdminError, "AdminError");
   }
 
-  /** The `name` of these errors, also in a minified bundle. */
-  static override readonly name: string = "AdminError";
-
   /**
    * The HTTP status, such as 404 for a missing resource, 409 for an existing resource, and 412 for a failed
    * precondition.
