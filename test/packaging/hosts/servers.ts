@@ -1,4 +1,4 @@
-// Judges the servers that the builds have made, and the container image.
+// Judges the servers and the script that the builds have made, and the container image.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -7,13 +7,14 @@ import { resolve } from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { startCluster } from "@pulsewire/server";
+import { launchChromium } from "../../support/chromium.ts";
 import { issueCertificates } from "../production/authority.ts";
 import { eventually, listening, serve } from "./programs.ts";
 import { trips } from "./projects/trip.js";
 
 const PORTS = { port: 6650, httpPort: 8080 };
 const PLAIN = { order: { item: "apples ".repeat(1000), quantity: 42 }, count: 1, isCompressed: false };
-const NODE_TRIPS = [PLAIN, { ...PLAIN, isCompressed: true }];
+const TRIPS = [PLAIN, { ...PLAIN, isCompressed: true }];
 
 /** Sends 20 requests at once, and then one more. */
 async function expectAnswers(expected: unknown): Promise<void> {
@@ -34,7 +35,18 @@ async function expectAnswers(expected: unknown): Promise<void> {
 export async function checkNode(command: string): Promise<void> {
   await startCluster(PORTS);
   serve(command);
-  await expectAnswers(NODE_TRIPS);
+  await expectAnswers(TRIPS);
+}
+
+/** Runs a script that defines `trips` in Chromium. The page has the origin of the admin API, so that it may call it. */
+export async function checkScript(path: string): Promise<void> {
+  const { adminUrl } = await startCluster({ ...PORTS, http: async () => new Response("") });
+  await using browser = await launchChromium();
+  const page = await browser.newPage();
+  page.on("pageerror", console.error);
+  await page.goto(`${adminUrl}/page`);
+  await page.addScriptTag({ path });
+  assert.deepEqual(await page.evaluate("trips()"), TRIPS);
 }
 
 /** The cluster accepts only the token that an issuer gives for the worker's secret. */
@@ -68,5 +80,5 @@ export async function checkImage(): Promise<void> {
   serve(`${inside} ${Cmd.join(" ")}`);
   await eventually(() => output(health));
   assert.equal(await output("ps -eo uid=,args= | awk '$2 ~ /node$/ && /standalone/ { print $1 }'"), "10000\n");
-  assert.deepEqual(await trips(), NODE_TRIPS);
+  assert.deepEqual(await trips(), TRIPS);
 }

@@ -1,11 +1,12 @@
 // start.ts CHECK FOLDER [COMMAND]
 // Judges what a command serves. Runs in namespaces of its own, so its ports are fixed, and its end ends all processes.
 import { checkPages } from "./pages.ts";
-import { checkImage, checkNode, checkWorker } from "./servers.ts";
+import { checkImage, checkNode, checkScript, checkWorker } from "./servers.ts";
 
 const CHECKS = {
   node: checkNode,
   worker: checkWorker,
+  page: checkScript,
   image: checkImage,
   Firefox: (command: string) => checkPages(command, "Firefox"),
   WebKit: (command: string) => checkPages(command, "WebKit"),

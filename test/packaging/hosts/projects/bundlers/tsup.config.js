@@ -1,0 +1,2 @@
+// tsup leaves the project's dependencies out of a bundle by default.
+export default { noExternal: [/./] };
