@@ -15,12 +15,12 @@ jobs:
     outputs:
       names: ${{ steps.list.outputs.names }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 26
+          node-version: ^26.12
           cache: npm
       - id: list
         run: |
@@ -36,7 +36,7 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The suites `releases` and `ordinary` read the sources of earlier releases.
@@ -46,7 +46,7 @@ jobs:
           cache: ${{ matrix.part }}
       - run: .ci/all ${{ matrix.part }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: failed-steps-${{ matrix.part }}
           path: .cache/failed-steps

@@ -22,7 +22,7 @@ jobs:
       matrix:
         suite: [faults, crash, differential]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
@@ -31,7 +31,7 @@ jobs:
       - run: npm ci
       - run: npm run suites -- ${{ matrix.suite }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: broker-logs-${{ matrix.suite }}
           path: test/interop/real-pulsar/logs
@@ -54,12 +54,12 @@ jobs:
           - --seeds 1000 --seconds 60 --of workers
           - --seeds 2000 --of clients
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 26
+          node-version: ^26.12
           cache: npm
       - run: npm ci
       # Each run has its own 10,000 seeds, and each part 1,000 of them. A repeated run uses the same ones.
@@ -72,12 +72,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 26
+          node-version: ^26.12
           cache: npm
       - run: npm ci
       - run: npm run bench -- --only attacks,worst-cases --check

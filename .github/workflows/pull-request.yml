@@ -19,7 +19,7 @@ jobs:
     # The first run also fills the cache.
     timeout-minutes: 40
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The suites `releases` and `ordinary` read the sources of earlier releases.
@@ -29,7 +29,7 @@ jobs:
           cache: gate
       - run: .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: failed-steps
           path: .cache/failed-steps

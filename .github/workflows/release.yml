@@ -19,14 +19,14 @@ jobs:
       contents: write # pushes the branch of the pull request
       pull-requests: write
     outputs:
-      is-due: ${{ steps.changesets.outputs.hasChangesets == 'false' && steps.tag.outputs.exists == 'false' }}
+      is-due: ${{ steps.changesets.outputs.has-changesets == 'false' && steps.tag.outputs.exists == 'false' }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 26
+          node-version: ^26.12
           cache: npm
       - run: npm ci
       # Publishing tags the commit, so a version without a tag is still to be published.
@@ -35,13 +35,11 @@ jobs:
           tag="@pulsewire/client@$(node -p 'require("./packages/client/package.json").version')"
           if [ -n "$(git tag --list "$tag")" ]; then echo exists=true; else echo exists=false; fi >>"$GITHUB_OUTPUT"
       - id: changesets
-        uses: changesets/action@v1
+        uses: changesets/action@v2
         with:
-          version: npm run version
-          title: "chore: release"
-          commit: "chore: release"
-        env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          version-script: npm run version
+          pr-title: "chore: release"
+          commit-message: "chore: release"
 
   full:
     needs: version
@@ -58,15 +56,13 @@ jobs:
       contents: write # pushes tags
       id-token: write # identifies the workflow to npm, for publishing and for provenance
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 26
+          node-version: ^26.12
       - run: npm ci
-      - uses: changesets/action@v1
+      - uses: changesets/action@v2
         with:
-          publish: npm run release
-        env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          publish-script: npm run release
