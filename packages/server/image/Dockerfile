@@ -1,7 +1,7 @@
 # Runs Pulsewire in place of apachepulsar/pulsar. In the root of the repository:
 #   npm run image -- dist/image
 #   docker build -f packages/server/image/Dockerfile -t pulsewire:local dist/image
-FROM node:26-bookworm-slim
+FROM node:26.15-bookworm-slim
 
 # Health checks and start scripts use these programs and this user of Pulsar's image.
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates curl openssl procps && rm -rf /var/lib/apt/lists/*
