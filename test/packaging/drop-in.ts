@@ -146,7 +146,7 @@ export function testDropIn(): void {
   });
   if (runsAll) {
     it.concurrent("the nodes for Node-RED send and receive with the override", async () => {
-      const files = overridden(npm, { "@ng-galien/node-red-pulsar": "1.2.0", "node-red": "4" });
+      const files = overridden(npm, { "@ng-galien/node-red-pulsar": "1.2.0", "node-red": "5" });
       expect(await outputWith(npm, files, NODE_RED)).toMatch(/^hello$/m);
     });
   }
