@@ -7,8 +7,10 @@ const here = import.meta.dirname;
 /** Folder for downloads, ignored by git. */
 export const cache: string = join(root, ".cache", "interop");
 
-const JAVA_ENV = { PULSAR_VER: "4.2.4", CONF_KEYS: join(here, "keys") };
-const V5_ENV = { PULSAR_VER: "5.0.1", BUILD_DIR: join(cache, "v5") };
+const JAVA_ENV = { PULSAR_VER: "5.0.2", CONF_KEYS: join(here, "keys") };
+const V5_ENV = { PULSAR_VER: "5.0.2", BUILD_DIR: join(cache, "v5") };
+/** The class path of the official Java client. */
+export const javaLibraries: string = join(here, "java", `lib-${JAVA_ENV.PULSAR_VER}`, "*");
 /** The class path of the official client of Pulsar 5. */
 export const v5Libraries: string = join(cache, "v5", V5_ENV.PULSAR_VER, "lib", "*");
 

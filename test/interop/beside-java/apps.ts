@@ -11,7 +11,7 @@ import {
   stringSchema,
   type TableView,
 } from "@pulsewire/client";
-import { java } from "../programs.ts";
+import { java, javaLibraries } from "../programs.ts";
 
 /** What a day can ask of an application. It uses default options, strings, and the subscription `s`. */
 export type Order =
@@ -33,7 +33,7 @@ export async function startJavaApp(): Promise<App & AsyncDisposable> {
   await java.prepare();
   const here = import.meta.dirname;
   const flags = ["-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"];
-  const args = [...flags, "-cp", join(here, "..", "java", "lib-4.2.4", "*"), join(here, "App.java")];
+  const args = [...flags, "-cp", javaLibraries, join(here, "App.java")];
   // It ends with its input, and so with this process.
   const child = spawn("java", args, { stdio: ["pipe", "pipe", "inherit"] });
   const ended = once(child, "close");

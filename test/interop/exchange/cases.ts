@@ -5,7 +5,7 @@ import { fixedKeys, type ProducerOptions, PulsarClient } from "@pulsewire/client
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { run, type ServerAddress } from "../../support/process.ts";
 import { selectedBeside } from "../official-client.ts";
-import { java, python, pythonCommand } from "../programs.ts";
+import { java, javaLibraries, python, pythonCommand } from "../programs.ts";
 import { exchangeValues, JAVA_SCHEMAS, PYTHON_SCHEMAS, type SchemaWay } from "./schemas.ts";
 
 interface Way {
@@ -149,8 +149,7 @@ function testMirror<W extends { name: string }>(server: () => ServerAddress, kin
 const inPython = (file: string): [string, string] => [pythonCommand, join(here, file)];
 
 function inJava(file: string): [string, ...string[]] {
-  const libraries = join(here, "..", "java", "lib-4.2.4", "*");
-  return ["java", "-Xmx1g", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-cp", libraries, join(here, file)];
+  return ["java", "-Xmx1g", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-cp", javaLibraries, join(here, file)];
 }
 
 /** Declares the exchanges with the official Python and Java clients as tests on a server. */

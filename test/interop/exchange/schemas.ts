@@ -216,7 +216,8 @@ export const JAVA_SCHEMAS: readonly SchemaWay[] = [
     name: "JSON_BEAN",
     schema: bean,
     values: beans.map(({ orderId, ...rest }) => ({ ...rest, order_id: orderId })),
-    shown: ["2023-11-14T22:13:20.123456Z", "1969-12-31T23:59:58.250Z"].map(
+    // We write 23:59:58.250 as -2.25, like Java's client 4.2. Version 5 subtracts the fraction, and returns the same number.
+    shown: ["2023-11-14T22:13:20.123456Z", "1969-12-31T23:59:57.750Z"].map(
       (at) =>
         `${at} 1969-12-31 01:02:03.004 2023-11-14T22:13:20.123 2023-11-14T22:13:20.123456789Z 5 12345678901234567890.10`,
     ),

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { java, python, pythonCommand } from "../programs.ts";
+import { java, javaLibraries, python, pythonCommand } from "../programs.ts";
 
 /** An official client with some classes, and samples of each. */
 export interface Partner {
@@ -20,9 +20,8 @@ export interface Partner {
 
 const here = import.meta.dirname;
 const JAVA_FLAGS = ["-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"];
-const LIBRARIES = join(here, "..", "java", "lib-4.2.4", "*");
 const PARTNERS = {
-  java: { program: java, command: "java", args: [...JAVA_FLAGS, "-cp", LIBRARIES, join(here, "JsonPartner.java")] },
+  java: { program: java, command: "java", args: [...JAVA_FLAGS, "-cp", javaLibraries, join(here, "JsonPartner.java")] },
   python: { program: python, command: pythonCommand, args: [join(here, "json_partner.py")] },
 };
 

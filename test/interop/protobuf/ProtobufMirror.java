@@ -2,8 +2,8 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.TextFormat;
 import java.util.concurrent.TimeUnit;
 import org.apache.pulsar.client.api.*;
-import org.apache.pulsar.client.impl.schema.ProtobufNativeSchemaUtils;
 import org.apache.pulsar.common.schema.*;
+import org.apache.pulsar.shade.org.apache.pulsar.client.impl.schema.ProtobufNativeSchemaUtils;
 
 /**
  * Reads one message of each topic with the registered descriptor, and prints it in Protobuf's text format. Then parses

@@ -6,7 +6,7 @@ import protobuf from "protobufjs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { OrderSchema } from "../../scenario/protobuf/gen/order_pb.ts";
 import { must, type ServerAddress } from "../../support/process.ts";
-import { java, python, pythonCommand } from "../programs.ts";
+import { java, javaLibraries, python, pythonCommand } from "../programs.ts";
 
 interface Sample {
   name: string;
@@ -110,7 +110,7 @@ function schemaOf({ files }: Sample): ReturnType<typeof protobufNativeSchema<obj
 }
 
 const here = import.meta.dirname;
-const JAVA_FLAGS = ["-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-cp", join(here, "..", "java", "lib-4.2.4", "*")];
+const JAVA_FLAGS = ["-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-cp", javaLibraries];
 const MIRRORS = [
   { language: "python", program: python, command: pythonCommand, args: [join(here, "protobuf_mirror.py")] },
   { language: "java", program: java, command: "java", args: [...JAVA_FLAGS, join(here, "ProtobufMirror.java")] },

@@ -4,7 +4,7 @@
 cd "$(dirname "$0")" || exit 1
 # These programs run too briefly to gain from the optimizing compiler.
 QUICK=-XX:TieredStopAtLevel=1
-V=${PULSAR_VER:-5.0.1}
+V=${PULSAR_VER:-5.0.2}
 B=${BUILD_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/interop-v5}/$V
 if [ ! -f "$B/lib/.done" ]; then
   MAVEN_OPTS="${MAVEN_OPTS:-} $QUICK" mvn -q -B -s ../real-pulsar/central-only.xml -Dstyle.color=never dependency:copy-dependencies -DoutputDirectory="$B/lib" -Dpulsar.version=$V && touch "$B/lib/.done" || exit 1
