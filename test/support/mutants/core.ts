@@ -43,7 +43,6 @@ const AREAS: Record<string, readonly string[]> = {
     `${SERVER}/listeners/binary-websocket.ts`,
     `${RUNTIME}/kit/frame-joiner.ts`,
     `${RUNTIME}/node/websocket-channel.ts`,
-    `${RUNTIME}/node/masked-frames.ts`,
     "protocol/src/websocket-extension.ts",
   ],
   outages: [`${CLIENT}/consuming/engine/outage-`, `${CLIENT}/errors/outage.ts`],

@@ -1,8 +1,9 @@
 // Runs in a worker of Vitest, and never returns. It keeps the product loaded, and runs one test file for each order.
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
-import { type File, startTests, type Task } from "@vitest/runner";
-import { TestRunner, vi } from "vitest";
+import { type RunnerTask, type RunnerTestFile, TestRunner, vi } from "vitest";
+// Only this entry exports the function. It needs no browser.
+import { startTests } from "vitest/internal/browser";
 import type { Answer, Order, Outcome } from "./test-process.ts";
 
 /** What Stryker's code in one file reads and writes. */
@@ -61,7 +62,7 @@ class OrderRunner extends TestRunner {
     });
   }
 
-  override onAfterRunTask(test: Task): void {
+  override onAfterRunTask(test: RunnerTask): void {
     super.onAfterRunTask(test);
     if (test.result?.state === "fail") this.fail(`${test.name}: ${test.result.errors?.[0]?.message}`);
   }
@@ -77,7 +78,7 @@ async function carryOut(order: Order, outer: ServingRunner): Promise<Outcome> {
   const onUnhandled = (error: unknown): void => runner.fail(`unhandled ${error}`);
   process.on("uncaughtException", onUnhandled).on("unhandledRejection", onUnhandled);
   takeHits();
-  const [file] = (await startTests([order.path], runner)) as [File];
+  const [file] = (await startTests([order.path], runner)) as [RunnerTestFile];
   const durationMs = (process.uptime() - runner.startedAt) * 1000;
   for (const one of Object.values(switches)) one.activeMutant = undefined;
   vi.useRealTimers();
