@@ -195,6 +195,9 @@ describe("a seed file", () => {
     ],
     ["a.json", '[{"topic":"a","messages":[\n{"value":1},\n{"valu":2}]}]', "a.json, line 3, record 1: a message has no"],
     ["a.jsonl", '\n{"topic":"a"}\n\n{"topic":"a","partitions":0}', "a.jsonl, line 4, record 2: partitions"],
+    ["a.json", '[{"topic":"a","messages":[\n{"value":[1 2]}]}]', 'a.json, line 2: "1 2" is not a value of JSON'],
+    ["a.json", '[{"topic":"a","messages":[\n{"value":{"paid":flase}}]}]', 'line 2: "flase" is not a value of JSON'],
+    ["a.json", '[{"topic":"a","messages":[\n{"value":{"a":1 "b":2}}]}]', "is not a value of JSON"],
     ["a.json", '[{"topic":"a","messages":[\n{"value":[1 // One\n]}]}]', "a.json, line 2: JSON has no comments"],
     ["a.jsonl", '{"topic":"a","topic":"b"}', "a.jsonl, line 1: duplicated mapping key"],
   ])("is rejected with its name and the line (%#)", async (name, text, message) => {
