@@ -216,12 +216,12 @@ export const JAVA_SCHEMAS: readonly SchemaWay[] = [
     name: "JSON_BEAN",
     schema: bean,
     values: beans.map(({ orderId, ...rest }) => ({ ...rest, order_id: orderId })),
-    // We write 23:59:58.250 as -2.25, like Java's client 4.2. Version 5 subtracts the fraction, and returns the same number.
-    shown: ["2023-11-14T22:13:20.123456Z", "1969-12-31T23:59:57.750Z"].map(
+    shown: ["2023-11-14T22:13:20.123456Z", "1969-12-31T23:59:58.250Z"].map(
       (at) =>
         `${at} 1969-12-31 01:02:03.004 2023-11-14T22:13:20.123 2023-11-14T22:13:20.123456789Z 5 12345678901234567890.10`,
     ),
-    back: { schema: bean, values: beans },
+    // The manual describes this limit: version 5.0.2 returns -1.75, by which version 4.2 means 0.25 seconds before 1970.
+    back: { schema: bean, values: [beans[0], { ...beans[1], at: -250_000n }] },
     generic: { order_id: "42", paid: true, etag: "v1", day: [1969, 12, 31] },
   },
   {

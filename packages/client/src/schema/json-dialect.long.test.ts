@@ -33,9 +33,15 @@ const PAIR = record("org.apache.avro.reflect.PairIntegerLong", { key: "int", val
 const DATE = new Date(1_700_000_000_123);
 
 describe("Java's JSON", () => {
+  it("is read as Java's client 4.2 means it, if an instant before 1970 is a number", () => {
+    expect(java(record("R", { a: INSTANT })).decode(utf8('{"a":-2.250000000}'))).toEqual({ a: -1_750_000n });
+  });
+
   it.each<[unknown, string, unknown]>([
     [INSTANT, "1700000000.123456000", 1_700_000_000_123_456n],
-    [INSTANT, "-2.250000000", -1_750_000n],
+    [INSTANT, '"1969-12-31T23:59:58.25Z"', -1_750_000n],
+    [INSTANT, "-2.000000000", -2_000_000n],
+    [INSTANT, "0.250000000", 250_000n],
     [{ type: "long", logicalType: "timestamp-millis" }, "1.002000000", 1002n],
     [DAY, "[2024,1,2]", 19_724],
     [{ type: "int", logicalType: "time-millis" }, "[1,2,3,4000000]", 3_723_004],

@@ -1,6 +1,6 @@
 // The forms in which Java's client writes times in JSON.
 import { floorDivide, SECOND_NANOS } from "../calendar.ts";
-import { nanosOf, type TimeType } from "../logical-types.ts";
+import { nanosOf, type TimeType, textOfTime } from "../logical-types.ts";
 import { NumberText } from "./json.ts";
 
 const MILLISECOND = 1_000_000n;
@@ -49,6 +49,8 @@ function nanosOfText(kind: TimeType["kind"], text: string): bigint | undefined {
 export function timeToJava({ kind, unit }: TimeType, units: bigint): unknown {
   const seconds = floorDivide(units * unit, SECOND_NANOS);
   const nanos = units * unit - seconds * SECOND_NANOS;
+  // Java's clients 4.2 and 5.0.2 take a negative number with a fraction for different times, but both read the text.
+  if (kind === "timestamp" && seconds < 0n && nanos > 0n) return textOfTime({ kind, unit }, units);
   if (kind === "timestamp") return new NumberText(`${seconds}.${String(nanos).padStart(9, "0")}`);
   const parts = [...partsOf(new Date(Number(seconds) * 1000)), Number(nanos)];
   if (Number.isNaN(parts[0])) return undefined;
