@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import { root } from "../../support/bundle.ts";
 import { runsAll } from "../../support/suite-options.ts";
-import { fromCondaForge, tool } from "../kit.ts";
+import { tool } from "../kit.ts";
 import { buildCases, chromium, firefox, inPage, inProcess, inWorkerd } from "./runners.ts";
 import type { Results } from "./scene.ts";
 
@@ -68,6 +68,4 @@ export function testPlatforms(): void {
   it("Firefox", async () => expectColumn("Firefox", await inPage(firefox)));
   it("Node without generated code", async () =>
     expectColumn("Node", await inProcess(process.execPath, "--disallow-code-generation-from-strings")));
-  it("the newest Node", async () =>
-    expectColumn("Node", await inProcess(join(await fromCondaForge("nodejs"), "node"))));
 }

@@ -93,7 +93,8 @@ it.each(["module", undefined])(
 );
 
 it.each([
-  ["an enum", "export enum Name { A }", /enum.*Install tsx/],
+  ["an enum", "export enum Name { A }", /enum.*topics\.mts:1\).*Install tsx/],
+  ["an imported type", 'import { Stats, PathLike } from "node:fs";', /PathLike.*Node needs "import type"/],
   ["an alias", 'export * from "@/orders";', /Cannot find .*Install tsx/],
   ["a missing file", 'export * from "./absent.js";', /Cannot find module .*absent\.js/],
   ["__dirname", "export const folder = __dirname;", /__dirname.*Install tsx/],

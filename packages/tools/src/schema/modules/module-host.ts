@@ -117,7 +117,10 @@ export async function hostModule(
     });
   } catch (error) {
     const { code = "", stack } = Object(error) as NodeJS.ErrnoException;
-    const place = /^ +at (?!.*(?:node_modules|node:|\[eval))(?:.*\()?(.+:\d+):\d+/m.exec(String(stack))?.[1];
+    // Node starts the stack with the place of a mistake in TypeScript.
+    const place =
+      /^(file:.+:\d+)\n/.exec(String(stack))?.[1] ??
+      /^ +at (?!.*(?:node_modules|node:|\[eval))(?:.*\()?(.+:\d+):\d+/m.exec(String(stack))?.[1];
     // Only Node's own report has the line of a syntax error.
     if (error instanceof SyntaxError && code === "" && place === undefined) throw error;
     send({ error: `${String(error)}${place === undefined ? "" : ` (${place})`}` });

@@ -16,6 +16,16 @@ const UNSETTLED = 13;
 const APART = "Keep the definitions in a module that starts nothing";
 const COMPILE = "Install tsx in the project (npm install --save-dev tsx), or name the compiled JavaScript file";
 
+/** What helps if Node cannot load TypeScript itself. */
+const NODE_ADVICE: readonly (readonly [RegExp, string])[] = [
+  [
+    /outside a module|Unexpected token 'export'/,
+    `. Node needs "type": "module" in package.json (npm pkg set type=module). If the project must stay CommonJS: ${COMPILE}`,
+  ],
+  [/does not provide an export named/, `. If that is a type, Node needs "import type", or else a loader. ${COMPILE}`],
+  [/SyntaxError|\[ERR_|Cannot find|in ES module scope/, `. It may need a loader. ${COMPILE}`],
+];
+
 /**
  * A user's module that exports topic definitions. It runs in a process of its own, because it can print, exit or never
  * end. All methods reject with a `UsageError`.
@@ -101,11 +111,7 @@ export class TopicModule implements AsyncDisposable {
 }
 
 function adviceFor(reason: string, loader: Tsx | "node" | undefined): string {
-  if (loader === "node") {
-    const isCommonJs = /outside a module|Unexpected token 'export'/.test(reason);
-    if (isCommonJs) return `. Node needs "type": "module" in package.json, or else a loader. ${COMPILE}`;
-    return /SyntaxError|\[ERR_|Cannot find|in ES module scope/.test(reason) ? `. It may need a loader. ${COMPILE}` : "";
-  }
+  if (loader === "node") return NODE_ADVICE.find(([cause]) => cause.test(reason))?.[1] ?? "";
   if (loader?.config === undefined || !/Cannot find|decorators/.test(reason)) return "";
   return `. It loads with ${loader.config}; TSX_TSCONFIG_PATH chooses another file`;
 }
