@@ -1,11 +1,9 @@
 // Which definitions count, how modules load, and what `apply` does if a cluster refuses a step.
 
-import { randomUUID } from "node:crypto";
-import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { startTestCluster } from "@pulsewire/server/testing";
-import { afterAll, expect, it, onTestFinished } from "vitest";
-import { root } from "../../../support/bundle.ts";
+import { afterAll, expect, it } from "vitest";
 import { applied, newNamespace, send, siteOf, useModules } from "./apply-fixture.ts";
 
 const t = await startTestCluster();
@@ -81,18 +79,4 @@ it("marks with the owner, the package or nothing, and takes a mark without a dif
   await applied(0, site, module, "--check", "--owner", "production");
   await applied(1, site, module, "--check", "--owner", "staging");
   expect(await applied(1, site, module, "--owner", " ")).toContain("must not be empty");
-});
-
-it("loads each module with the tsconfig.json nearest to it", async () => {
-  // tsx ignores the aliases of modules in node_modules.
-  const anchor = join(root, ".cache", `aliases-${randomUUID()}`, "anchor");
-  onTestFinished(() => rmSync(dirname(anchor), { recursive: true }));
-  const modules = ["page", "worker"].map((name) => {
-    const code = readFileSync(write(newNamespace(), `export default ${topic(name)};`), "utf8");
-    beside(anchor, `${name}/src/topic.mjs`, code);
-    beside(anchor, `${name}/tsconfig.json`, JSON.stringify({ compilerOptions: { paths: { "@/*": ["./src/*"] } } }));
-    return beside(anchor, `${name}/src/topics.mts`, 'export { default } from "@/topic.mjs";');
-  });
-  const { steps } = await planned(0, ...modules);
-  expect(local(steps.filter(({ action }) => action === "create-topic"))).toEqual(["page", "worker"]);
 });

@@ -92,6 +92,16 @@ it.each(["module", undefined])(
   },
 );
 
+it("finds the sources that modules with other endings import", async () => {
+  const main = projectWith({
+    "topics.mts": 'export * from "./a.mjs"; export { default } from "./b.cjs";',
+    "a.mts": exporting("a"),
+    "b.cts": 'module.exports = require("./c.cjs");',
+    "c.cts": `${TOPIC}module.exports = { c: topic("c") as object };`,
+  });
+  expect(await exportsIn(main)).toEqual(["a", "c"]);
+});
+
 it.each([
   ["an enum", "export enum Name { A }", /enum.*topics\.mts:1\).*Install tsx/],
   ["an imported type", 'import { Stats, PathLike } from "node:fs";', /PathLike.*Node needs "import type"/],
@@ -110,14 +120,17 @@ it.each(['import "node:os";', "export const a = 1;"])(
   },
 );
 
-it("leaves TypeScript to the project's tsx, with the nearest tsconfig.json", async () => {
-  const main = projectWith({
-    "src/topics.ts": `${TOPIC}export const a = { [globalThis.config.split(/[\\\\/]/).at(-2)]: topic("a") };`,
-    "src/tsconfig.json": "{}",
+it("leaves TypeScript to the project's tsx, with the tsconfig.json nearest to each module", async () => {
+  const code = (name) => `${TOPIC}export default { [globalThis.config.split(/[\\\\/]/).at(-2)]: topic("${name}") };`;
+  const first = projectWith({
+    "page/src/topics.ts": code("a"),
+    "page/tsconfig.json": "{}",
+    "worker/topics.mts": code("b"),
+    "worker/tsconfig.json": "{}",
     "tsconfig.json": "{}",
     "node_modules/tsx/index.js": "globalThis.config = process.env.TSX_TSCONFIG_PATH;",
   });
-  expect(await exportsIn(main)).toEqual(["a.src"]);
+  expect(await exportsIn(first, join(first, "../../../worker/topics.mts"))).toEqual(["page", "worker"]);
 });
 
 it("takes several modules, patterns, and topics that select definitions", async () => {

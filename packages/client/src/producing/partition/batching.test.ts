@@ -37,11 +37,11 @@ describe("batching", () => {
 
   it("sends a single message without a batch", async () => {
     const { broker, producer } = await start();
-    const sending = producer.send({ data: "x", properties: { a: "b" }, eventTime: 3, key: Uint8Array.of(1, 2) });
+    const sending = producer.send({ data: "x", properties: { a: "b" }, eventTime: 3, key: Uint8Array.of(251, 255) });
     await producer.flush();
     expect(String(await sending)).toBe("1:0:-1");
     const { metadata } = broker.sent[0]?.entry ?? {};
-    expect(metadata).toMatchObject({ properties: [{ key: "a", value: "b" }], eventTime: 3, partitionKey: "AQI=" });
+    expect(metadata).toMatchObject({ properties: [{ key: "a", value: "b" }], eventTime: 3, partitionKey: "+/8=" });
     expect([metadata?.numMessagesInBatch, metadata?.partitionKeyB64Encoded]).toEqual([undefined, true]);
   });
 

@@ -22,7 +22,9 @@ it.each(Object.entries(COMMANDS))("the help of %s has examples with existing opt
         ...command.options.map(({ long }) => long),
         ...command.commands.flatMap(flagsOf),
       ];
-      expect(used && flagsOf(used)).toEqual(expect.arrayContaining(`${first}${rest}`.match(/--[\w-]+/g) ?? []));
+      expect(used && flagsOf(used)).toEqual(
+        expect.arrayContaining(`${first}${rest}`.replace(/ -- .*/, "").match(/--[\w-]+/g) ?? []),
+      );
     }
   }
 });

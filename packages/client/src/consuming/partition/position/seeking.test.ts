@@ -189,7 +189,33 @@ describe("acknowledgements during a seek", () => {
 
   it("reject if the consumer closes first", async () => {
     const f = await startSeeking();
-    await Promise.all([f.consumer.close(), f.settle()]);
+    const [closed] = await Promise.all([f.consumer.close(), f.settle()]);
+    expect(closed).toMatchObject({ drained: false });
     expect([await f.respond(), acks(f)]).toEqual([["AlreadyClosed", "AlreadyClosed", "AlreadyClosed"], []]);
+  });
+
+  it("reject if they are dropped with the connection to keep the order of a key, and the seek then fails", async () => {
+    const f = await start({ ackReceiptEnabled: true });
+    const called = Promise.withResolvers();
+    const finish = Promise.withResolvers();
+    void f.consumer.run((message) => called.resolve(message) ?? finish.promise, { orderedByKey: true, concurrency: 2 });
+    f.broker.deliver({ entryId: 0, texts: ["a"], metadata: { partitionKey: "k" } });
+    await f.settle();
+    const seeks = [];
+    f.broker.on(CommandType.SEEK, (command, connection) => seeks.push({ ...command, connection }) > 0);
+    const seeking = outcome(f.consumer.seek(MessageId.earliest));
+    await f.settle();
+    const acknowledged = outcome(f.consumer.acknowledge(await called.promise));
+    await f.clock.advance(200);
+    f.broker.connection.drop();
+    await f.clock.advance(1000);
+    const { requestId, connection } = seeks.at(-1);
+    connection.send({
+      type: CommandType.ERROR,
+      body: { requestId, error: ServerError.NotAllowedError, message: "no" },
+    });
+    await f.clock.advance(1000);
+    expect([await seeking, await acknowledged, acks(f)]).toEqual(["NotAllowedError", "ConnectionClosed", []]);
+    finish.resolve();
   });
 });
