@@ -92,7 +92,9 @@ export class AzureBucket implements Bucket {
       throw isForeign ? new Error(FOREIGN_RESPONSE, { cause }) : cause;
     });
     if (page.done) return { objects: [], next: undefined };
-    const { segment, continuationToken } = page.value;
+    const { containerName, segment, continuationToken } = page.value;
+    // The SDK can take any other XML or HTML for an empty list.
+    if (!containerName) throw new Error(FOREIGN_RESPONSE);
     const objects = segment.blobItems.map(({ name, properties }) => ({
       name,
       sizeBytes: properties.contentLength ?? 0,
