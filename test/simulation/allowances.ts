@@ -5,8 +5,8 @@ export interface Allowance {
   /** The simulations whose checkers apply it. */
   readonly of: readonly What[];
   readonly excuses: string;
-  /** Whose behaviour justifies it. `breaker` is the guess of `circuitBreaker: true`, and never applies with a probe. */
-  readonly limitOf: "Pulsar" | "client" | "breaker";
+  /** Whose behaviour justifies it. */
+  readonly limitOf: "Pulsar" | "client";
   readonly because: string;
   /** Where that behaviour is described: a page below `docs`, or a class of Pulsar's source. */
   readonly source: string;
@@ -213,41 +213,6 @@ const LIST = {
     limitOf: "client",
     because: "The limit covers only queues and waiting retries, to which these messages can return.",
     source: "reference/delivery.md#receiver-queue",
-  },
-  outageLooksLikePoison: {
-    of: ["workers"],
-    excuses: "An outage with plain errors or timeouts makes a dead letter, or uses some of its attempts.",
-    limitOf: "breaker",
-    because: "The breaker needs more than five different messages to see an outage. The failures before that count.",
-    source: "reference/delivery.md#the-circuit-breaker",
-  },
-  breakerLetterFreesKey: {
-    of: ["workers"],
-    excuses: "The next message of a key starts just before the dead letter that an outage has caused is seen.",
-    limitOf: "breaker",
-    because: "The failures before the breaker opens use attempts.",
-    source: "reference/delivery.md#the-circuit-breaker",
-  },
-  breakerExcusesFailure: {
-    of: ["workers"],
-    excuses: "A failure has neither a count nor a delay during a suspicion, or a last attempt is repeated.",
-    limitOf: "breaker",
-    because: "The breaker takes a series of bad messages for an outage.",
-    source: "reference/delivery.md#the-circuit-breaker",
-  },
-  breakerChangesCounts: {
-    of: ["workers"],
-    excuses: "With one worker and no faults, a message has any number of attempts, successes and dead letters.",
-    limitOf: "breaker",
-    because: "The breaker decides which failures count.",
-    source: "reference/delivery.md#the-circuit-breaker",
-  },
-  breakerOpensLate: {
-    of: ["workers"],
-    excuses: "`health()` names an outage `failingHandler`, or gives it another `since`.",
-    limitOf: "breaker",
-    because: "The breaker opens only after a series of failures, which can be slow or begin before the outage.",
-    source: "reference/delivery.md#the-circuit-breaker",
   },
 
   emptyPartition: {

@@ -20,12 +20,12 @@ test("prints the used and the unused allowances of the simulations that ran", ()
 
 test("adds up the summaries of several processes, and marks our own limits", () => {
   const other = totalsOfThreeSeeds();
-  other.allowances.add("workers", { outageLooksLikePoison: 4 });
+  other.allowances.add("workers", { runningBatchesAreFree: 4 });
   const sum = new Totals();
   const lines = [...totalsOfThreeSeeds().lines, ...other.lines, "FAIL regions 1"];
   expect(lines.filter((line) => !sum.addLine(line))).toEqual(["FAIL regions 1"]);
   expect(sum.lines.filter((line) => line.startsWith("- "))).toEqual([
     "- regions queuedCopy: 14 times in 4 of 6 seeds",
-    "- workers outageLooksLikePoison: 4 times in 1 of 1 seeds (limit of our breaker)",
+    "- workers runningBatchesAreFree: 4 times in 1 of 1 seeds (limit of our client)",
   ]);
 });

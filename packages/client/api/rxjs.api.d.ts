@@ -30,7 +30,7 @@ interface AcknowledgingOptions<T = Uint8Array> {
     order?: "none" | "key" | undefined;
     onError?: ((error: unknown, message: Message<T>) => void) | undefined;
     stopOnError?: boolean | undefined;
-    circuitBreaker?: boolean | CircuitBreakerOptions | undefined;
+    circuitBreaker?: false | CircuitBreakerOptions | undefined;
 }
 declare function acknowledging<Out, T = Uint8Array>(project: (message: Message<T>, delivery: Delivery<T>) => Work<Out> | void, options?: AcknowledgingOptions<T>): OperatorFunction<Delivery<T>, Out>;
 interface MergeMapByKeyOptions<In> {

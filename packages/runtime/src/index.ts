@@ -25,7 +25,7 @@ export { ignoreFailure } from "./kit/ignore-failure.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { joined } from "./kit/joined.ts";
 export { LogLimiter, type LogLine } from "./kit/log-limiter.ts";
-export { HIDDEN, logText, withJoinedJson, withoutCredentials, withoutIds } from "./kit/log-text.ts";
+export { HIDDEN, logText, withJoinedJson, withoutCredentials } from "./kit/log-text.ts";
 export { ERRORS_ONLY, guardedLogger, type Logger, warnAloud } from "./kit/logger.ts";
 export { looksSecret } from "./kit/looks-secret.ts";
 export { hasFakeTimers, isFake, microtask } from "./kit/microtask.ts";

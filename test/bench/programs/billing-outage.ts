@@ -1,5 +1,5 @@
 // Prints how a worker gets through an hour without its database. Its clock is virtual, and the broker is another process.
-// node --expose-gc billing-outage.js SERVICE_URL WAY UnavailableError|probe|guess
+// node --expose-gc billing-outage.js SERVICE_URL WAY UnavailableError|probe
 import { PulsarClient, UnavailableError } from "@pulsewire/client";
 import { ManualClock } from "@pulsewire/runtime";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
@@ -26,7 +26,7 @@ function query(): void {
   calls++;
   throw new (signal === "UnavailableError" ? UnavailableError : Error)("the database is down");
 }
-void bill(consumer, way, signal === "probe" ? { probe: query } : signal === "guess", async ({ length }) => {
+void bill(consumer, way, signal === "probe" && { probe: query }, async ({ length }) => {
   query();
   stored += length;
 });

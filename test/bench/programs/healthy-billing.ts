@@ -1,5 +1,5 @@
 // Prints the CPU time of a service whose handler always succeeds, in ns for each message.
-// healthy-billing.js SERVICE_URL WAY probe|guess|off MESSAGES
+// healthy-billing.js SERVICE_URL WAY probe|off MESSAGES
 import { PulsarClient } from "@pulsewire/client";
 import { bill, subscribe } from "./billing.ts";
 
@@ -12,7 +12,7 @@ let handled = 0;
 let start: { usage: NodeJS.CpuUsage; handled: number } | undefined;
 const cpuNs = await new Promise<number>((resolve, reject) => {
   const probe = (): void => reject(new Error("a healthy service has called its probe"));
-  bill(consumer, way, breaker === "probe" ? { probe } : breaker === "guess", async ({ length }) => {
+  bill(consumer, way, breaker === "probe" && { probe }, async ({ length }) => {
     handled += length;
     if (handled < WARM_UP) return;
     start ??= { usage: process.cpuUsage(), handled };

@@ -44,13 +44,7 @@ async function measureOutage({ installation, server }: Stage, way: string, signa
   const growth = (Math.max(...bytes) - (bytes[0] as number)) / 1e6;
   return {
     figures: [
-      {
-        ...LOWER,
-        what: `${what}: calls in an hour`,
-        value: calls,
-        unit: "calls",
-        ...(signal !== "guess" && { target: 499 }),
-      },
+      { ...LOWER, what: `${what}: calls in an hour`, value: calls, unit: "calls", target: 499 },
       { ...LOWER, what: `${what}: warnings and errors`, value: logEntries, unit: "entries" },
       { ...LOWER, what: `${what}: growth of the memory`, value: growth, unit: "MB", target: 2 },
       { ...LOWER, what: `${what}: work resumes after`, value: resumedMs / 1000, unit: "s", target: 30 },
@@ -68,7 +62,7 @@ async function measureCost(stages: readonly Stage[], way: string, rounds: number
   const variants: { name: string; command: string[]; costs: number[] }[] = [];
   for (const { side, installation } of stages) {
     const program = await addProgram(installation.folder, "programs/healthy-billing.ts");
-    for (const breaker of side === "now" ? ["probe", "guess", "off"] : ["off"]) {
+    for (const breaker of side === "now" ? ["probe", "off"] : ["off"]) {
       const command = ["taskset", "-c", "0", process.execPath, program, serviceUrl, way, breaker, `${messages}`];
       variants.push({ name: side === "now" ? `breaker ${breaker}` : side, command, costs: [] });
     }
@@ -104,7 +98,7 @@ async function measure(stages: readonly Stage[], { quick, everyday, progress }: 
     all.push(await row());
   };
   for (const way of WAYS) {
-    for (const signal of ["UnavailableError", "probe", "guess"])
+    for (const signal of ["UnavailableError", "probe"])
       await add(`outage, ${way}, ${signal}`, () => measureOutage(ours, way, signal));
   }
   for (const way of WAYS) await add(`healthy, ${way}`, () => measureCost(stages, way, rounds, messages));

@@ -318,7 +318,12 @@ describe("rejects", () => {
     ["a schema beside the pattern", [EventPattern("t", { schema: orders.schema })], /has no option schema/],
     ["a pattern that is no topic", [EventPattern("persistent://a/b")], /is not a topic name/],
     ["a transaction for a request", [MessagePattern("t", { transaction: true })], /cannot have the option transaction/],
-    ["a breaker for a request", [MessagePattern("t", { circuitBreaker: true })], /cannot have the option circuitB/],
+    [
+      "a breaker for a request",
+      [MessagePattern("t", { circuitBreaker: { probe: idle } })],
+      /cannot have the option circuitB/,
+    ],
+    ["a breaker without a probe", [EventPattern("t", { circuitBreaker: true })], /probe.*UnavailableError/],
     ["an invalid transaction", [EventPattern("t", { transaction: "yes" })], /transaction must be/],
     ["an onError that is no function", [EventPattern("t", { onError: "stop" })], /onError must be/],
     ...["order.*", "order.>", "order.#", "order/+/paid", "order*"].map(

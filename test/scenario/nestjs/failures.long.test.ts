@@ -149,10 +149,10 @@ it.each([new RpcException("other"), new UnavailableError("other")])(
 it.each<[string, Error, boolean]>([
   ["an UnavailableError", new UnavailableError("down"), false],
   ["one in an RpcException", new RpcException(new UnavailableError("down")), false],
-  ["circuitBreaker", new Error("down"), true],
+  ["a probe", new Error("down"), true],
 ])(
   "with %s, events wait out an outage behind a broken filter, and requests are answered",
-  async (_, error, circuitBreaker) => {
+  async (_, error, hasProbe) => {
     const scene = await Scene.start();
     let isDown = true;
     const handled = new Set<number>();
@@ -163,7 +163,7 @@ it.each<[string, Error, boolean]>([
         [on, broken, handler],
         [MessagePattern("ask"), broken, handler],
       ],
-      { circuitBreaker },
+      { circuitBreaker: hasProbe && { probe: () => !isDown } },
     );
     const caller = scene.caller();
     for (let n = 0; n < 20; n++) {

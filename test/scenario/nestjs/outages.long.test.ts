@@ -114,7 +114,6 @@ describe.each(Object.entries(FAILING_SENDS))("%s", (_, failSends) => {
   const probed = { probe: () => true };
   it.each([
     ["uses no attempt with a probe", probed, [], false, [1]],
-    ["uses no attempt with the guess", true, [], false, [1]],
     ["uses no attempt behind a filter that swallows it", probed, [filter(() => EMPTY)], false, [1]],
     ["uses no attempt behind a filter that gives up", probed, [givingUp], false, [1]],
     ["uses no attempt beside the error of another handler", probed, [], true, [1, 2]],

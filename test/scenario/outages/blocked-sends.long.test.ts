@@ -6,7 +6,6 @@ const invoices = defineTopic("public/mail/invoices", { sendTimeoutMs: 1000 });
 
 it.each([
   ["producer_exception", { probe: () => true }, []],
-  ["producer_exception", true, []],
   ["producer_exception", false, [0]],
   ["producer_request_hold", { probe: () => true }, []],
   ["producer_request_hold", false, [0]],

@@ -3,22 +3,19 @@ import { describe, expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
 import { byKey, failIf, jobs, sorted, startJobs, WAYS } from "./outage-fixture.ts";
 
+const HEALTHY = { probe: () => true };
+
 describe.each(Object.keys(WAYS))("%s", (way) => {
   it.each([
-    ["an UnavailableError", 5, {}, new AggregateError([new UnavailableError("no database")])],
-    ["the circuit breaker", 100, { circuitBreaker: true }, new Error("no database")],
-    ["the circuit breaker", 3, { circuitBreaker: true }, new Error("no database: status 503")],
-    [
-      "a refused connection",
-      1,
-      { circuitBreaker: true },
-      new Error("no database", { cause: { code: "ECONNREFUSED" } }),
-    ],
-  ])("waits out an outage with %s and %d keys", async (_, keys, options, error) => {
+    ["an UnavailableError", 5, false, new AggregateError([new UnavailableError("no database")])],
+    ["a probe", 100, true, new Error("failed")],
+    ["a probe", 1, true, new Error("failed")],
+  ])("waits out an outage with %s and %d keys", async (_, keys, hasProbe, error) => {
     const { t, client, send, start, calls, stored, dead, stalls, logs } = await startJobs();
     let isDown = true;
     await send(100, keys);
-    await start(way, options, () => failIf(isDown, error));
+    const probe = () => failIf(isDown, new Error("no database"));
+    await start(way, { circuitBreaker: hasProbe && { probe } }, () => failIf(isDown, error));
     await t.time.advance(120_000);
     expect(client.health().stalls).toMatchObject([{ kind: "outage", reason: expect.stringContaining("no database") }]);
     expect(calls.length).toBeLessThan(150);
@@ -49,7 +46,7 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
   ])("makes dead letters of %s messages with a circuit breaker, %o", async (_, options, keys, isPoison) => {
     const { t, send, start, stored, dead, stalls } = await startJobs();
     await send(100, keys);
-    await start(way, { ...options, circuitBreaker: true }, (n) => failIf(isPoison(n)));
+    await start(way, { ...options, circuitBreaker: HEALTHY }, (n) => failIf(isPoison(n)));
     await t.time.advance(30_000);
     await t.settle();
     expect([sorted(dead), stored.length + dead.length, stalls()]).toEqual([range(100).filter(isPoison), 100, []]);
@@ -59,7 +56,7 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
     const { t, send, start, stored, dead } = await startJobs();
     let successes = 0;
     await send(20);
-    await start(way, { circuitBreaker: true }, () => failIf(successes-- <= 0));
+    await start(way, {}, () => failIf(successes-- <= 0, new UnavailableError("busy")));
     for (const next of [1, 1000, 1000]) {
       await t.time.advance(20_000);
       successes = next;
@@ -73,17 +70,6 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
     await start(way, {}, (n) => failIf(n % 5 === 0, new UnavailableError("busy")));
     await t.time.advance(20_000);
     expect(stored).toHaveLength(40);
-  });
-
-  it("tries a new message first when only poison has opened the circuit breaker", async () => {
-    const { t, send, start, stored, dead, stalls } = await startJobs();
-    await send(12);
-    await start(way, { circuitBreaker: true }, (n) => failIf(n < 12));
-    await t.time.advance(100_000);
-    expect([dead, stalls()]).toEqual([[], ["outage"]]);
-    await send(1);
-    await t.time.advance(20_000);
-    expect([stored, sorted(dead), stalls()]).toEqual([[12], range(12), []]);
   });
 });
 
@@ -126,7 +112,7 @@ it("takes neither final errors nor the letters of onError for an outage", async 
   const final = new FinalError("never", { cause: new UnavailableError("busy") });
   const onError = (error) => (error === final ? undefined : "deadLetter");
   void (await subscribe()).run(({ value }) => failIf(true, Number(value) < 20 ? final : "bad"), {
-    circuitBreaker: true,
+    circuitBreaker: HEALTHY,
     onError,
   });
   await t.time.advance(500);
@@ -141,7 +127,7 @@ it("survives whatever a handler throws", async () => {
   cyclic.cause = cyclic;
   const thrown = [proxy, cyclic, null, Symbol("odd"), Object.defineProperty({}, "cause", { get: () => proxy.x })];
   await send(6);
-  await start("run", { circuitBreaker: true }, (n) => failIf(n < 5, thrown[n]));
+  await start("run", { circuitBreaker: HEALTHY }, (n) => failIf(n < 5, thrown[n]));
   await t.time.advance(5000);
   expect(sorted(dead)).toEqual(range(5));
 });
@@ -193,22 +179,12 @@ it("names a pause of the application", async () => {
   expect(stalls()).toEqual([]);
 });
 
-it("tries the waiting messages before a circuit breaker gives one up", async () => {
-  const { t, send, start, dead, stalls, sleep } = await startJobs();
-  await send(8);
-  const limits = { negativeAckRedeliveryDelayMs: 1, deadLetterPolicy: { maxRedeliverCount: 1 } };
-  await start("run", { type: "Shared", concurrency: 1, circuitBreaker: true, ...limits }, () =>
-    sleep(100).then(() => failIf(true)),
-  );
-  await t.time.advance(10_000);
-  expect([dead, stalls()]).toEqual([[], ["outage"]]);
-});
-
 it.each(["listener", "RxJS"])("the ack timeouts of %s open a circuit breaker", async (way) => {
   const { t, send, start, stored, dead, sleep } = await startJobs();
   let isDown = true;
   await send(30);
-  await start(way, { circuitBreaker: true, ackTimeoutMs: 1000 }, () => isDown && sleep(1500).then(() => failIf(true)));
+  const circuitBreaker = { probe: () => !isDown };
+  await start(way, { circuitBreaker, ackTimeoutMs: 1000 }, () => isDown && sleep(1500).then(() => failIf(true)));
   await t.time.advance(300_000);
   isDown = false;
   await t.time.advance(20_000);

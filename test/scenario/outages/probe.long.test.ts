@@ -264,9 +264,9 @@ it("resumes a merged stream after a requested wait, although another consumer ha
 });
 
 it.each([
-  [() => true, "or { probe }"],
-  [null, "or { probe }"],
-  [{}, "probe must be a function"],
+  [true, /pass \{ probe \}.*UnavailableError/],
+  [() => true, "pass { probe }"],
+  [{}, /probe must be a function.*UnavailableError/],
   [{ probe: Promise.resolve() }, "probe must be a function"],
   [{ prob: hang }, "did you mean probe"],
   [{ probe: hang, probeTimeoutMs: 0 }, "at least 1"],
@@ -274,5 +274,7 @@ it.each([
   const { subscribe } = await startTimedJobs();
   await expect(subscribe({ circuitBreaker })).rejects.toThrow(text);
   await expect((await subscribe()).run(hang, { circuitBreaker })).rejects.toThrow(text);
+  await expect((await subscribe()).runBatches(hang, { circuitBreaker })).rejects.toThrow(text);
+  await expect(subscribe({ circuitBreaker, messageListener: hang })).rejects.toThrow(text);
   expect(() => acknowledging(hang, { circuitBreaker })).toThrow(text);
 });

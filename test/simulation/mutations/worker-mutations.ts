@@ -100,7 +100,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   },
   defect("blame messages for an outage", "an `UnavailableError` uses an attempt", [
     "consuming/engine/failure-policy.ts",
-    'return { action: "postpone", ...outage };',
+    'return { action: "postpone" };',
     ";",
   ]),
   defect("pause silently", "`health()` does not name an outage", [OUTAGE, "stalls.report(owner,", "void (this,"]),
@@ -111,8 +111,8 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("try ever more rarely", "work resumes minutes after an outage", [
     OUTAGE,
-    "Math.min(TURN_MS.max, nowMs - pause.backoffFromMs)",
-    "(nowMs - pause.backoffFromMs)",
+    "Math.min(TURN_MS.max, nowMs - pause.sinceMs)",
+    "(nowMs - pause.sinceMs)",
   ]),
   defect("ignore retryAfterMs", "a paused consumer calls a service that has asked it to wait", [
     OUTAGE,
@@ -136,8 +136,8 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("probe after a success", "a healthy service calls its probe", [
     OUTAGE,
-    "this.#guess?.onSuccess(call);",
-    "this.#guess?.onSuccess(call); void this.#probe?.ask();",
+    "onSuccess(call: GatedCall): void {",
+    "onSuccess(call: GatedCall): void { void this.#probe?.ask();",
   ]),
   defect("try messages in place of the probe", "handlers start although the probe has failed", [
     OUTAGE,
@@ -148,16 +148,6 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     PROBE,
     "cancel(): void {",
     "cancel(): void { return;",
-  ]),
-  defect("hold untried messages in a suspicion", "a series of bad messages stops a healthy service", [
-    OUTAGE,
-    "this.isSuspected && pause.untried === 0 && this.#gap === undefined",
-    "false",
-  ]),
-  defect("stay unready in a suspicion", "a few bad messages keep a service unready", [
-    OUTAGE,
-    " && ageMs < UNREADY_MS.until",
-    "",
   ]),
   defect("take a rewind for an unload", "the acknowledgement of a slow call removes its message from a replay", [
     OLD_CALLS,

@@ -50,11 +50,10 @@ export class ClientWorker extends Worker {
   sample(): void {
     const { nowMs, epochMs } = this.world;
     if (nowMs >= this.record.stoppedMs) return;
-    const { stalls = [], disconnected, ready } = this.health;
+    const { stalls = [], disconnected } = this.health;
     this.record.samples.push({
       atMs: nowMs,
       stalls: stalls.map(({ kind, since }) => ({ kind, sinceMs: since - epochMs })),
-      isReady: ready,
       isConnected: disconnected.length === 0,
     });
   }
@@ -104,8 +103,7 @@ export class ClientWorker extends Worker {
 
   get #breaker(): Pick<Options, "circuitBreaker"> {
     const { world, record, runtime, trouble } = this;
-    if (record.hasProbe) return { circuitBreaker: databaseProbe(world, record, runtime.clock, trouble) };
-    return world.plan.circuitBreaker ? { circuitBreaker: true } : {};
+    return record.hasProbe ? { circuitBreaker: databaseProbe(world, record, runtime.clock, trouble) } : {};
   }
 
   async #process(consumer: Consumer): Promise<void> {
@@ -192,8 +190,6 @@ export class ClientWorker extends Worker {
   #taskOf(message: Message, given = this.consumer): Task {
     this.record.queuedMessagesMax = Math.max(this.record.queuedMessagesMax, given?.queuedMessages ?? 0);
     const consumer = (): Consumer => given ?? assert.fail("the stream owns the consumer");
-    // A circuit breaker can open and close between two visits of the monitor.
-    if (this.world.plan.circuitBreaker) this.sample();
     const hasSchema = this.world.plan.trouble === "registry";
     return {
       // The handler gets the error of a value that cannot be decoded.

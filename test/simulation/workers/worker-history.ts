@@ -78,7 +78,6 @@ export interface Probe {
 export interface HealthSample {
   readonly atMs: number;
   readonly isConnected: boolean;
-  readonly isReady: boolean;
   readonly stalls: readonly { readonly kind: StallKind; readonly sinceMs: number }[];
 }
 

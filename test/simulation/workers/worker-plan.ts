@@ -122,8 +122,6 @@ export interface WorkerPlan {
   retryAfterMs?: unknown;
   /** Whether the errors of the key store or the registry do not say that it is down. */
   isUnclear?: boolean;
-  /** Whether the workers have `circuitBreaker: true`. It is never set together with `probe`. */
-  circuitBreaker?: boolean;
   /** What the workers' probe does while the database is down. */
   probe?: "throws" | "returns false" | "hangs";
   /** The duration of a probe. With 0, it is synchronous. */
@@ -166,10 +164,7 @@ export const usesTransaction = (kind: string): boolean => TRANSACTION_FAILURES.s
 /** Returns whether a single worker runs without faults. */
 export const isCalm = ({ workers, faults }: WorkerPlan): boolean => workers === 1 && faults.length === 0;
 /** Returns whether the errors of the handler do not say that the database is down. */
-export const needsBreaker = ({ trouble }: Pick<WorkerPlan, "trouble">): boolean =>
-  trouble === "errors" || trouble === "timeouts";
-/** Returns whether the client must conclude by itself that the database is down. */
-export const needsGuess = (plan: WorkerPlan): boolean => needsBreaker(plan) && plan.probe === undefined;
+export const needsProbe = ({ trouble }: WorkerPlan): boolean => trouble === "errors" || trouble === "timeouts";
 export const takesBreaker = (way: Way): boolean => hasHandler(way) && !isCompat(way);
 export const timeLimitMs = ({ ackTimeoutMs = Number.POSITIVE_INFINITY, transactional }: WorkerPlan): number =>
   transactional ? Math.min(ackTimeoutMs, TRANSACTION_MS) : ackTimeoutMs;
@@ -335,18 +330,17 @@ const VERSION_SHARE = 1 / 3;
 /** The share of the plans of the profiles `fleet` and `deployment` that `withTrouble` changes. */
 const TROUBLE_SHARE = 0.55;
 
-/** The share of the plans that get a probe, among those with a circuit breaker and among the others. */
-const PROBE_SHARE = { ofBreakers: 0.5, ofOthers: 0.2 };
+/** The share of the plans that get a probe although they need none. */
+const PROBE_SHARE = 0.2;
 
 /** Draws a plan. The same random numbers give the same plan. */
 export function drawWorkerPlan(random: Random): WorkerPlan {
   const plan = drawWorkload(random);
   const probing = random.fork("probe");
-  const share = plan.circuitBreaker ? PROBE_SHARE.ofBreakers : PROBE_SHARE.ofOthers;
-  if (probing.float() >= share || !plan.ways.some(takesBreaker)) return plan;
+  const hasProbe = probing.float() < PROBE_SHARE || needsProbe(plan);
+  if (!hasProbe || !plan.ways.some(takesBreaker)) return plan;
   return {
     ...plan,
-    circuitBreaker: false,
     probe: pick(probing, ["throws", "returns false", "hangs"] as const),
     probeMs: pick(probing, [0, 5, 5, 150, 1_500]),
     probeTimeoutMs: pick(probing, [undefined, 2_000]),
@@ -383,7 +377,6 @@ function withTrouble(base: WorkerPlan, random: Random): WorkerPlan {
       trouble === "unavailable"
         ? pick(random, [undefined, undefined, 2_000, 25_000, 0, -1, Number.NaN, Number.POSITIVE_INFINITY, "soon"])
         : undefined,
-    circuitBreaker: needsBreaker({ trouble }) || random.float() < 0.25,
     workers: pick(random, [1, base.workers]),
     // A nearly idle topic gets one job at a time.
     ...(random.float() < 0.25 ? { jobs: 12, backlogShare: 0.1 } : { backlogShare: pick(random, [0.2, 0.5, 0.8]) }),

@@ -1,14 +1,6 @@
 import { expect, it } from "vitest";
 import { FinalError } from "./final-error.ts";
-import {
-  asLateSend,
-  asOutage,
-  isConnectionFailure,
-  mayBeConnectionFailure,
-  outageOf,
-  suggestsOutage,
-  wordsOf,
-} from "./outage.ts";
+import { asLateSend, asOutage, isConnectionFailure, outageOf, suggestsOutage, wordsOf } from "./outage.ts";
 import { UnavailableError } from "./unavailable-error.ts";
 
 const down = (retryAfterMs?) => new UnavailableError("down", { retryAfterMs });
@@ -45,15 +37,14 @@ it.each([asLateSend({}), { code: "ProducerBlockedQuotaExceededError" }])("counts
 });
 
 it.each([
-  [{ code: "ECONNRESET" }, true, true],
-  [wrapped({ message: "connect ETIMEDOUT" }), true, true],
-  [wrapped({ code: "P1001" }), false, true],
-  [{ message: "Connection terminated" }, false, true],
-  [{ code: ["ECONNRESET"] }, false, false],
-  [{ message: "MY_ECONNRESETS" }, false, false],
-  ["ECONNRESET", false, false],
-])("%j is a connection failure: %s, or may be one: %s", (thrown, is, mayBe) => {
-  expect([isConnectionFailure(thrown), mayBeConnectionFailure(thrown)]).toEqual([is, mayBe]);
+  [{ code: "ECONNRESET" }, true],
+  [wrapped({ message: "connect ETIMEDOUT" }), true],
+  [{ message: "Connection terminated" }, false],
+  [{ code: ["ECONNRESET"] }, false],
+  [{ message: "MY_ECONNRESETS" }, false],
+  ["ECONNRESET", false],
+])("%j is a connection failure: %s", (thrown, is) => {
+  expect(isConnectionFailure(thrown)).toBe(is);
 });
 
 it.each([

@@ -25,7 +25,7 @@ export interface WorkerOptions {
   readonly retryMs: number;
   readonly maxRedeliverCount?: number;
   readonly retryEnable?: boolean;
-  readonly circuitBreaker?: true | { probe(): unknown };
+  readonly circuitBreaker?: { probe(): unknown };
   /** Ways without such an option look for new partitions once a minute. */
   readonly partitionsCheckMs?: number;
   /** Options of `run`. */

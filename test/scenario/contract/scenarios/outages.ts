@@ -17,19 +17,6 @@ export const OUTAGES: readonly Scenario[] = [
     },
   },
   {
-    name: "makes no dead letter in an outage with a circuit breaker",
-    slowWays: ["run", "runBatches", "listener", "NestJS", "RxJS"],
-    applies: ({ has }) => has("pauses"),
-    async play(scene) {
-      await scene.sendBatch("abcdefghijkl");
-      await scene.start({ type: "Shared", maxRedeliverCount: 1, circuitBreaker: true }, () =>
-        failIf(scene.attempts.length < 25),
-      );
-      await scene.untilDone("abcdefghijkl");
-      expect(scene.done).toHaveLength(12);
-    },
-  },
-  {
     name: "uses no attempt while the probe fails, and counts the failures after that",
     applies: ({ has }) => has("pauses"),
     async play(scene) {

@@ -10,7 +10,6 @@ import {
   outageMakesNoDeadLetter,
   pausesAreQuiet,
   stallsAreTrue,
-  suspicionsDoNoHarm,
   workResumes,
 } from "./outage-checkers.ts";
 import {
@@ -65,7 +64,6 @@ const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
   stallsAreTrue,
   workResumes,
   pausesAreQuiet,
-  suspicionsDoNoHarm,
   probesNeedAFailure,
   probesDoNotOverlap,
   failedProbePauses,

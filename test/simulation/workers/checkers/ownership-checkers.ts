@@ -1,7 +1,7 @@
 import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved, removedMs } from "../job-states.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
-import { attemptsMax, delayMsMax, needsGuess } from "../worker-plan.ts";
+import { attemptsMax, delayMsMax } from "../worker-plan.ts";
 import {
   groups,
   happened,
@@ -57,10 +57,7 @@ function mayOvertake(history: WorkerHistory, attempt: Attempt, earlier: Job, all
   if (failures >= attemptsMax(plan) || before.some(isFinal) || isDead) return true;
   const isFormer = (other: Attempt): boolean => other.worker !== attempt.worker || hasTimedOut(plan, other);
   if (before.some((other) => isTransactional(other) && isFormer(other)) && allows("openTransaction")) return true;
-  if (overtakesHeldJob(history, attempt, earlier) && allows("classicKeyOvertakes")) return true;
-  // A letter is seen a moment after it is stored.
-  const hasHadAllCalls = earlier.calls.every(({ startMs }) => startMs <= attempt.startMs);
-  return needsGuess(plan) && earlier.letters.length > 0 && hasHadAllCalls && allows("breakerLetterFreesKey");
+  return overtakesHeldJob(history, attempt, earlier) && allows("classicKeyOvertakes");
 }
 
 /** The database ends with the newest version of each key that a handler has written. */

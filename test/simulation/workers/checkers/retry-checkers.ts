@@ -1,6 +1,6 @@
 import type { Allows } from "../../allowance-counter.ts";
 import { mayBeRemoved } from "../job-states.ts";
-import { type Attempt, type Call, type Incident, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
+import { type Attempt, type Incident, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import {
   attemptsMax,
   delayMsMin,
@@ -78,7 +78,6 @@ export function* calmCountsAreExact(history: WorkerHistory, allows: Allows): Ite
     if (job.calls.some(({ fate }) => fate === "hangs")) continue;
     // A call whose commit the coordinator has delayed is repeated. `outageMakesNoDeadLetter` judges its count.
     if (plan.trouble === "coordinator" && attempts.some(({ outcome }) => outcome === "unconfirmed")) continue;
-    if (plan.circuitBreaker && allows("breakerChangesCounts")) continue;
     if (
       attempts.some(
         (one, i) => (i + 1 >= attemptsMax(plan) || isFinal(one)) && hasFailed(one) && lacksLetterTopic(history, one),
@@ -137,19 +136,6 @@ function mayBeRestored(history: WorkerHistory, job: Job): boolean {
   return history.plan.faults.includes("cursorReset") && mayBeRemoved(history, job);
 }
 
-/** Returns whether a circuit breaker has taken a failure for part of an outage. It then has neither a count nor a delay. */
-function mayBeExcused({ plan }: WorkerHistory, failed: Attempt, next: Attempt): boolean {
-  if (!plan.circuitBreaker) return false;
-  // It also repeats a last attempt once it has tried another message.
-  const { job, worker, startMs, endMs } = failed;
-  const isLast = job.calls.filter((call) => call.startMs <= startMs).length >= attemptsMax(plan);
-  const isOther = (call: Call): boolean =>
-    !call.jobs.includes(job) && call.endMs >= endMs && call.startMs <= next.startMs;
-  if (isLast && worker.calls.some(isOther)) return true;
-  const between = failed.worker.samples.filter(({ atMs }) => atMs >= failed.startMs && atMs <= next.startMs);
-  return between.some(({ stalls }) => stalls.some(({ kind }) => kind === "outage"));
-}
-
 /** Returns whether the coordinator was unreachable from a failure until the call's time limit, which is an outage. */
 function missesCoordinator({ plan, incidents }: WorkerHistory, { endMs, call }: Attempt): boolean {
   const covers = ({ effect, fromMs, untilMs }: Incident): boolean =>
@@ -180,10 +166,7 @@ function surplusOf(history: WorkerHistory, attempts: readonly Attempt[], allows:
     // A reconnection ends the ack timeout of a message that a loop has left unsettled.
     const isCutOff = previous.outcome === "silence" && previous.copy.attachment !== next.copy.attachment;
     const isRewound = mayBeRewound(plan, previous) && allows("rewind");
-    const isExcused =
-      isOutageByProbe(previous) ||
-      missesCoordinator(history, previous) ||
-      (mayBeExcused(history, previous, next) && allows("breakerExcusesFailure"));
+    const isExcused = isOutageByProbe(previous) || missesCoordinator(history, previous);
     if (hasFailed(previous) && !isCutOff && !isRewound && !isExcused && !isNamedTooLate(previous)) failures++;
     // A retry letter counts only the attempts that went through the retry topic.
     if (next.retries > previous.retries && allows("separateRetryCounts")) failures = Math.min(failures, next.retries);
@@ -249,7 +232,6 @@ function mayComeEarly(history: WorkerHistory, failed: Attempt, next: Attempt, al
   const { plan } = history;
   const { job } = failed;
   if (isOutageByProbe(failed) || missesCoordinator(history, failed)) return true;
-  if (mayBeExcused(history, failed, next) && allows("breakerExcusesFailure")) return true;
   if (hasSoughtBetween(failed, next)) return true;
   const isUnsettled = failed.outcome === "silence" || next.startMs < failed.endMs;
   if (mayBeRewound(plan, failed) && isUnsettled && allows("rewind")) return true;

@@ -81,9 +81,10 @@ it.each([
   [true, { way: "listener", orderedByKey: true }, {}],
   [false, { way: "listener" }, { type: "Failover" }],
   [false, { way: "acknowledging" }, { type: "Failover" }],
-  [true, { way: "listener" }, { circuitBreaker: true }],
-  [false, { way: "listener", circuitBreaker: false }, { circuitBreaker: true }],
-  [false, { way: "listener", circuitBreaker: true }, { type: "Failover" }],
+  [true, { way: "listener" }, { circuitBreaker: { probe: () => true } }],
+  [false, { way: "listener", circuitBreaker: false }, { circuitBreaker: { probe: () => true } }],
+  [false, { way: "listener", circuitBreaker: { probe: () => true } }, { type: "Failover" }],
+  [false, { way: "listener", circuitBreaker: { probe: () => true } }, { type: "Key_Shared" }],
 ])("keeps failed messages in their workers: %s for %j with %j", (keeps, work, options) => {
   expect(keepsFailed({ way: "run", orderedByKey: false, ...work }, { ...OPTIONS, ...options })).toBe(keeps);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { resolvePattern } from "../../options/topics-pattern.ts";
-import { letterOf, originOf, remainingDelayMs, retriesOf } from "./letter.ts";
+import { letterOf, remainingDelayMs, retriesOf } from "./letter.ts";
 
 const [T, RETRY, OTHER] = ["t", "t-s-RETRY", "other"].map((name) => `persistent://public/default/${name}`);
 
@@ -87,7 +87,6 @@ describe("a letter", () => {
       ]) {
         const forged = message(topic, properties, PAGE);
         expect(letterOf(forged, "s").properties).toMatchObject(origin(topic, "s", "9:9"));
-        expect(originOf(forged)).toBe(`${topic} 9:9`);
       }
     },
   );
@@ -139,9 +138,4 @@ it("waits until a retry is due, but never longer than its delay", () => {
   const delayAt = (nowMs, deliverAtTime) =>
     remainingDelayMs({ entry: { metadata: { publishTime: 100, deliverAtTime } } }, nowMs);
   expect([delayAt(110, 130), delayAt(0, 130), delayAt(200, 130), delayAt(0, undefined)]).toEqual([20, 30, 0, 0]);
-});
-
-it("identifies a message by its origin only in the retry topic", () => {
-  const messages = [message(RETRY, EARLIER), message(T, EARLIER), message(RETRY)];
-  expect(messages.map(originOf)).toEqual([`${OTHER} 1:1`, `${T} 9:9`, `${RETRY} 9:9`]);
 });
