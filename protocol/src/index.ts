@@ -48,6 +48,8 @@ export { segmentHashText, segmentName } from "./segment-name.ts";
 export { SERVER_ERRORS, type ServerErrorInfo, serverErrorName } from "./server-error.ts";
 export { PENDING_ACK_SUFFIX, partitionIndexOf, type TopicDomain, TopicName, withoutPartition } from "./topic-name.ts";
 export {
+  acceptedPart,
+  canAskWithoutCreating,
   decodeOffer,
   EARLY_REQUEST_IDS,
   type EarlyRequest,

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { CommandType } from "../gen/pulsar-api.ts";
 import { encodeClientFrame } from "./frame-encoder.ts";
 import {
+  acceptedPart,
   decodeOffer,
   EARLY_REQUEST_IDS,
   EarlyRequests,
@@ -11,7 +12,7 @@ import {
 } from "./websocket-extension.ts";
 
 const CONNECT = { type: CommandType.CONNECT, body: { clientVersion: "test" } };
-const NOTHING = { topics: [], schemas: [] };
+const NOTHING = { topics: [], existing: [], schemas: [] };
 
 /** Returns a CONNECT frame with a text after its command. */
 function connectWith(text) {
@@ -27,13 +28,15 @@ const padded = (bytes) => connectWith("pulsewire1{}".padEnd(bytes));
 
 describe("an offer", () => {
   it("follows the command in the same frame", () => {
-    const offer = { topics: ["ä"], schemas: ["s"] };
-    expect(Buffer.from(encodeOffer(CONNECT, offer))).toEqual(connectWith('pulsewire1{"topics":["ä"],"schemas":["s"]}'));
+    const offer = { topics: ["ä"], existing: ["e"], schemas: ["s"] };
+    expect(Buffer.from(encodeOffer(CONNECT, offer))).toEqual(
+      connectWith('pulsewire1{"topics":["ä"],"existing":["e"],"schemas":["s"]}'),
+    );
     expect(decodeOffer(offering(offer))).toEqual(offer);
   });
 
   it("can leave out its lists, and can reach each limit", () => {
-    const full = { topics: names(16, 255), schemas: names(16, 255) };
+    const full = { topics: names(16, 255), existing: names(16, 255), schemas: names(16, 255) };
     expect([offering({}), padded(65_536), offering(full)].map(decodeOffer)).toEqual([NOTHING, NOTHING, full]);
   });
 
@@ -43,6 +46,7 @@ describe("an offer", () => {
     ["invalid JSON", connectWith("pulsewire1{")],
     ["too long a text", padded(65_537)],
     ["17 topics", offering({ topics: names(17) })],
+    ["17 existing topics", offering({ existing: names(17) })],
     ["one long name", offering({ schemas: ["s", ...names(1, 256)] })],
     ["a name that is no text", offering({ topics: [["t"]] })],
     ["a text in place of a list", offering({ topics: "t" })],
@@ -56,7 +60,7 @@ describe("an offer", () => {
     const pong = encodeClientFrame({ type: CommandType.PONG, body: {} });
     const acceptance = Buffer.from(encodeAcceptance());
     expect(acceptance.readUInt32BE()).toBe(acceptance.length - 4);
-    expect(acceptance.subarray(4)).toEqual(Buffer.concat([pong.subarray(4), Buffer.from("pulsewire1")]));
+    expect(acceptance.subarray(4)).toEqual(Buffer.concat([pong.subarray(4), Buffer.from("pulsewire1+existing")]));
     expect([acceptance.subarray(pong.length), pong, undefined].map(hasExtensionMark)).toEqual([true, false, false]);
   });
 });
@@ -69,13 +73,13 @@ describe("early requests", () => {
   });
   const lookup = (topic, requestId) => ({ type: CommandType.LOOKUP, body: { topic, requestId } });
   function connected(...topics) {
-    const early = new EarlyRequests({ topics, schemas: [] });
+    const early = new EarlyRequests({ ...NOTHING, topics });
     early.after(CONNECTED);
     return early;
   }
 
   it("ask for partitions and schemas once, after CONNECTED", () => {
-    const early = new EarlyRequests({ topics: ["a", "b"], schemas: ["c", "d"] });
+    const early = new EarlyRequests({ ...NOTHING, topics: ["a", "b"], schemas: ["c", "d"] });
     expect([early.after({ type: CommandType.PING, body: {} }), early.isDone]).toEqual([[], false]);
     expect(early.after(CONNECTED)).toEqual([
       { type: CommandType.PARTITIONED_METADATA, body: { topic: "a", requestId: 0, metadataAutoCreationEnabled: true } },
@@ -90,9 +94,27 @@ describe("early requests", () => {
     expect(EARLY_REQUEST_IDS).toBe(1600);
   });
 
+  it("forbid creating the existing topics, and leave them out where that has no effect", () => {
+    const featureFlags = { supportsGetPartitionedMetadataWithoutAutoCreation: true };
+    const asked = (body, topics = ["a"]) =>
+      new EarlyRequests({ topics, existing: ["b", "c"], schemas: [] })
+        .after({ type: CommandType.CONNECTED, body })
+        .map(({ body }) => `${body.requestId} ${body.topic} ${body.metadataAutoCreationEnabled}`);
+    const broker = { maxMessageSize: 1, featureFlags };
+    expect(asked(broker)).toEqual(["0 a true", "100 b false", "200 c false"]);
+    expect(asked(broker, names(15)).slice(14)).toEqual(["1400 t true", "1500 b false"]);
+    for (const older of [{ featureFlags }, { maxMessageSize: 1 }]) expect(asked(older)).toEqual(["0 a true"]);
+  });
+
+  it("leave out the existing topics if the other end does not know them", () => {
+    const offer = { topics: ["a"], existing: ["b"], schemas: ["c"] };
+    const parts = ["pulsewire1", "pulsewire1+existing"].map((text) => acceptedPart(offer, Buffer.from(text)));
+    expect(parts).toEqual([{ ...offer, existing: [] }, offer]);
+  });
+
   it("are done at once without names, and after CONNECTED without topics", () => {
     expect(new EarlyRequests(NOTHING).isDone).toBe(true);
-    const early = new EarlyRequests({ topics: [], schemas: ["s"] });
+    const early = new EarlyRequests({ ...NOTHING, schemas: ["s"] });
     expect([early.isDone, early.after(CONNECTED).length, early.isDone]).toEqual([false, 1, true]);
   });
 

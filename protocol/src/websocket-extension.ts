@@ -1,10 +1,12 @@
 // Pulsewire's extension of the protocol over WebSocket. README.md describes it.
 
 import * as CommandType from "../gen/command-types.ts";
-import type { ClientCommand, Command } from "../gen/pulsar-api.ts";
+import type { ClientCommand, Command, CommandConnected } from "../gen/pulsar-api.ts";
 import { encodeClientFrame, readUint32 } from "./frame-encoder.ts";
 
 const MARK = "pulsewire1";
+/** The acceptance of an end that knows the list `existing`. */
+const WITH_EXISTING = `${MARK}+existing`;
 /** Maximum number of names in each list of an offer. */
 export const OFFERED_TOPICS_MAX = 16;
 /** Maximum length of a name in an offer. */
@@ -19,6 +21,8 @@ export const EARLY_REQUEST_IDS: number = OFFERED_TOPICS_MAX * IDS_PER_TOPIC;
 export interface ExtensionOffer {
   /** The topics whose partitions and owners it needs. The broker may create them. */
   readonly topics: readonly string[];
+  /** The same for topics that the broker must not create. */
+  readonly existing: readonly string[];
   /** The topics whose latest schema it needs. */
   readonly schemas: readonly string[];
 }
@@ -40,8 +44,12 @@ export function decodeOffer(message: Uint8Array): ExtensionOffer | undefined {
   const bytes = message.subarray(8 + readUint32(message, 4));
   if (bytes.length > OFFER_BYTES_MAX || !hasExtensionMark(bytes)) return undefined;
   try {
-    const { topics = [], schemas = [] } = JSON.parse(new TextDecoder().decode(bytes.subarray(MARK.length)));
-    return isNameList(topics) && isNameList(schemas) ? { topics, schemas } : undefined;
+    const {
+      topics = [],
+      existing = [],
+      schemas = [],
+    } = JSON.parse(new TextDecoder().decode(bytes.subarray(MARK.length)));
+    return [topics, existing, schemas].every(isNameList) ? { topics, existing, schemas } : undefined;
   } catch {
     return undefined;
   }
@@ -49,12 +57,26 @@ export function decodeOffer(message: Uint8Array): ExtensionOffer | undefined {
 
 /** Returns the frame that accepts an offer. */
 export function encodeAcceptance(): Uint8Array {
-  return withText({ type: CommandType.PONG, body: {} }, MARK);
+  return withText({ type: CommandType.PONG, body: {} }, WITH_EXISTING);
 }
 
 /** Returns whether the bytes after a command belong to the extension. */
 export function hasExtensionMark(bytes: Uint8Array | undefined): boolean {
   return bytes !== undefined && String.fromCharCode(...bytes.subarray(0, MARK.length)) === MARK;
+}
+
+/** Returns the part of an offer that the other end knows. `acceptance` is the text after its PONG. */
+export function acceptedPart(offer: ExtensionOffer, acceptance: Uint8Array): ExtensionOffer {
+  return acceptance.length < WITH_EXISTING.length ? { ...offer, existing: [] } : offer;
+}
+
+/**
+ * Returns whether a request for the partitions of a missing topic can forbid its creation. Pulsar's proxy announces
+ * this but drops the field. Unlike a broker, it reports no maximum message size on a connection for lookups.
+ */
+export function canAskWithoutCreating(handshake: CommandConnected | undefined): boolean {
+  const isProxy = handshake?.maxMessageSize === undefined;
+  return !isProxy && handshake.featureFlags?.supportsGetPartitionedMetadataWithoutAutoCreation === true;
 }
 
 /** Derives the early requests of an offer from the broker's commands. Both ends run it, and so agree on the requests. */
@@ -64,7 +86,7 @@ export class EarlyRequests {
   readonly #unanswered = new Map<number, string>();
 
   constructor(offer: ExtensionOffer) {
-    if (offer.topics.length + offer.schemas.length > 0) this.#offer = offer;
+    if (offer.topics.length + offer.existing.length + offer.schemas.length > 0) this.#offer = offer;
   }
 
   /** Whether no further request can follow. */
@@ -74,7 +96,7 @@ export class EarlyRequests {
 
   /** Returns the requests that follow a command of the broker. */
   after(command: Command): EarlyRequest[] {
-    if (command.type === CommandType.CONNECTED) return this.#first();
+    if (command.type === CommandType.CONNECTED) return this.#first(command.body);
     if (command.type !== CommandType.PARTITIONED_METADATA_RESPONSE && command.type !== CommandType.ERROR) return [];
     const id = Number(command.body.requestId);
     const whole = this.#unanswered.get(id);
@@ -85,12 +107,13 @@ export class EarlyRequests {
     return topics.map((topic, i) => ({ type: CommandType.LOOKUP, body: { topic, requestId: id + 2 + i } }));
   }
 
-  #first(): EarlyRequest[] {
-    const { topics = [], schemas = [] } = this.#offer ?? {};
+  #first(handshake: CommandConnected): EarlyRequest[] {
+    const { topics = [], existing = [], schemas = [] } = this.#offer ?? {};
     this.#offer = undefined;
     const requests: EarlyRequest[] = [];
-    for (const [i, topic] of topics.entries()) {
-      const body = { topic, requestId: i * IDS_PER_TOPIC, metadataAutoCreationEnabled: true };
+    const counted = canAskWithoutCreating(handshake) ? [...topics, ...existing].slice(0, OFFERED_TOPICS_MAX) : topics;
+    for (const [i, topic] of counted.entries()) {
+      const body = { topic, requestId: i * IDS_PER_TOPIC, metadataAutoCreationEnabled: i < topics.length };
       this.#unanswered.set(body.requestId, topic);
       requests.push({ type: CommandType.PARTITIONED_METADATA, body });
     }

@@ -114,6 +114,26 @@ describe.each(["server", "gateway"])("a page that connects to the %s", (entrance
     expect(await costOf(page.send(chat, { text: "hi" }))).toEqual({ trips: 4, sockets: 1, tokens: 1 });
   });
 
+  it.each([0, 4])("needs no more round trips for a topic with setup and %i partitions", async (partitions) => {
+    const { page, costOf } = await setUp(entrance, { partitions });
+    const topic = defineTopic("chat", { schema: chat.schema, setup: {} });
+    expect(await costOf(firstValueFrom(watch$(page, { topic })))).toEqual({ trips: 4, sockets: 1, tokens: 1 });
+  });
+
+  it("does not create a topic with setup, but still one without, in the same offer", async () => {
+    const { page, finish } = await setUp(entrance, { partitions: 2 });
+    const [owned, plain] = [defineTopic("owned", { setup: {} }), defineTopic("plain")];
+    const results = await finish(Promise.allSettled([page.send(owned, "a"), page.send(plain, "b")]));
+    expect(results).toMatchObject([{ reason: { code: "TopicNotFound" } }, { status: "fulfilled" }]);
+    await expect(finish(page.getPartitionsForTopic("owned"))).rejects.toMatchObject({ code: "TopicNotFound" });
+  });
+
+  it("gives no call the early answer to a question that differs in creating the topic", async () => {
+    const { page, finish } = await setUp(entrance);
+    const results = await finish(Promise.allSettled([page.getPartitionsForTopic("new"), page.send("new", "b")]));
+    expect(results).toMatchObject([{ reason: { code: "TopicNotFound" } }, { status: "fulfilled" }]);
+  });
+
   it("needs six round trips and one token for the partitions of several brokers", async () => {
     const { page, costOf } = await setUp(entrance, { brokers: 2, partitions: 16 });
     expect(await costOf(watch(page, MessageId.latest))).toEqual({ trips: 6, sockets: 2, tokens: 1 });

@@ -6,7 +6,7 @@ const withTtl = (messageTTL) =>
   defineTopic("reminders", { schema: stringSchema(), setup: { policies: { messageTTL } } });
 
 it("rejects a delay that reaches the TTL of the message's own definition", async () => {
-  await using t = await startTestCluster({ clock: "virtual", network: "memory" });
+  await using t = await startTestCluster({ clock: "virtual", network: "memory", topics: [withTtl(60)] });
   const [minute, unlimited] = [withTtl(60), withTtl(0)];
   const producer = await t.client.createProducer({ topic: minute });
   const ways = [

@@ -20,15 +20,6 @@ export function canFence(connection: Connection): boolean {
 }
 
 /**
- * Returns whether a request for the partitions of a missing topic can forbid its creation. Pulsar's proxy announces
- * this but drops the field. Unlike a broker, it reports no maximum message size on a connection for lookups.
- */
-export function canAskWithoutCreating({ handshake }: Connection): boolean {
-  const isProxy = handshake?.maxMessageSize === undefined;
-  return !isProxy && handshake.featureFlags?.supportsGetPartitionedMetadataWithoutAutoCreation === true;
-}
-
-/**
  * Returns the schema with which a consumer announces that it reads any, if the broker knows it. A consumer without a
  * schema makes the broker refuse the first typed consumer of an empty topic.
  */

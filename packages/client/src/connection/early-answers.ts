@@ -16,12 +16,20 @@ export function requestName(type: EarlyRequest["type"], topic: string): string {
   return `the ${SUBJECTS[type]} of ${topic}`;
 }
 
+interface Answer {
+  readonly what: string;
+  /** Whether the request was allowed to create its topic. */
+  readonly creates: boolean;
+  readonly answer: Promise<Command>;
+  readonly untilMs: number;
+}
+
 /** The answers to the requests that the other end of a WebSocket makes for the client, right after the handshake. */
 export class EarlyAnswers {
   readonly #early: EarlyRequests;
   readonly #registry: RequestRegistry;
   readonly #options: { readonly clock: Clock; readonly operationTimeoutMs: number };
-  #answers: { readonly what: string; readonly answer: Promise<Command>; readonly untilMs: number }[] = [];
+  #answers: Answer[] = [];
 
   constructor(offer: ExtensionOffer, registry: RequestRegistry, options: { clock: Clock; operationTimeoutMs: number }) {
     this.#early = new EarlyRequests(offer);
@@ -38,16 +46,17 @@ export class EarlyAnswers {
       const answer = this.#registry.add(body.requestId, what, operationTimeoutMs);
       // The caller that takes the answer receives the error.
       answer.catch(() => undefined);
-      this.#answers.push({ what, answer, untilMs: clock.monotonicMs() + FRESH_MS });
+      const creates = type === CommandType.PARTITIONED_METADATA && body.metadataAutoCreationEnabled === true;
+      this.#answers.push({ what, creates, answer, untilMs: clock.monotonicMs() + FRESH_MS });
     }
     return requests.length > 0;
   }
 
   /** Returns an answer once, or `undefined` if the caller has to ask. `what` is the `requestName`. */
-  take(what: string): Promise<Command> | undefined {
+  take(what: string, creates = false): Promise<Command> | undefined {
     const nowMs = this.#options.clock.monotonicMs();
     this.#answers = this.#answers.filter(({ untilMs }) => untilMs > nowMs);
-    const index = this.#answers.findIndex((early) => early.what === what);
+    const index = this.#answers.findIndex((early) => early.what === what && early.creates === creates);
     return index < 0 ? undefined : this.#answers.splice(index, 1)[0]?.answer;
   }
 }

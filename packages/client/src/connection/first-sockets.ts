@@ -36,7 +36,11 @@ export class FirstSockets {
       return token !== undefined && this.#clock.monotonicMs() < token.untilMs ? { recentToken: token.data } : {};
     }
     return {
-      offer: () => ({ topics: this.#namesIn("topics"), schemas: this.#namesIn("schemas") }),
+      offer: () => ({
+        topics: this.#namesIn("topics"),
+        existing: this.#namesIn("existing"),
+        schemas: this.#namesIn("schemas"),
+      }),
       onAccepted: (data) => {
         this.#token = { data, untilMs: this.#clock.monotonicMs() + TOKEN_SHARED_MS };
       },

@@ -98,7 +98,10 @@ async function connect(target: Target, options: OpenOptions, credentials: AuthDa
         const detail = `${remote} did not respond to CONNECT within ${connectionTimeoutMs} ms`;
         connection.fail(new ConnectionError("ConnectTimeout", detail, { retryable: true }));
       }).start();
-      const offer = address.transport === "websocket" ? (options.offer?.() ?? { topics: [], schemas: [] }) : undefined;
+      const offer =
+        address.transport === "websocket"
+          ? (options.offer?.() ?? { topics: [], existing: [], schemas: [] })
+          : undefined;
       connection.connect(connectCommand(target, options, authData), offer);
     };
     try {

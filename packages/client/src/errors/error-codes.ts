@@ -287,7 +287,8 @@ export type ServerErrorName =
    * The topic or its namespace does not exist, and the broker does not create it.
    * @retry no
    * @remedy Check the name. Create what is missing with `pulsewire admin tenants create TENANT`,
-   * `pulsewire admin namespaces create TENANT/NAMESPACE` and `pulsewire admin topics create TOPIC`.
+   * `pulsewire admin namespaces create TENANT/NAMESPACE` and `pulsewire admin topics create TOPIC`. For a topic with a
+   * `setup`, run `pulsewire apply`.
    */
   | "TopicNotFound"
   /**

@@ -4,13 +4,13 @@ import {
   type CommandGetTopicsOfNamespaceResponse,
   type CommandLookupTopicResponse,
   CommandLookupTopicResponseLookupType,
+  canAskWithoutCreating,
   type ExtensionOffer,
   TopicName,
   withoutPartition,
 } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
 import type { ClientTlsOptions, Clock } from "@pulsewire/runtime";
-import { canAskWithoutCreating } from "../connection/broker-abilities.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool, ServiceConnection } from "../connection/connection-pool.ts";
 import { requestName } from "../connection/early-answers.ts";
@@ -86,14 +86,14 @@ export class LookupService implements Lookup {
   }
 
   partitionCount(topic: string, autoCreate: boolean): Promise<number> {
-    const connecting = this.#connect(topic, autoCreate ? "topics" : undefined);
+    const connecting = this.#connect(topic, autoCreate ? "topics" : "existing");
     return this.#atAnyHost((host) => this.#partitionCount(host, topic, autoCreate), connecting);
   }
 
   async #partitionCount({ connection }: ServiceConnection, topic: string, autoCreate: boolean): Promise<number> {
-    if (!autoCreate && !canAskWithoutCreating(connection)) await this.#checkListed(TopicName.parse(topic));
+    if (!autoCreate && !canAskWithoutCreating(connection.handshake)) await this.#checkListed(TopicName.parse(topic));
     const what = requestName(CommandType.PARTITIONED_METADATA, topic);
-    const early = autoCreate ? connection.early?.take(what) : undefined;
+    const early = connection.early?.take(what, autoCreate);
     const answer = await (early ??
       connection.request(what, (requestId) => ({
         type: CommandType.PARTITIONED_METADATA,
@@ -202,12 +202,14 @@ export class LookupService implements Lookup {
     // Brokers ignore patterns of more than 50 characters, and match a partition by the name of its topic.
     const topicsPattern = `persistent://.*/${/^[-\w]{0,30}/.exec(withoutPartition(localName))?.[0]}.*`;
     const answer = await this.topicsOfNamespace({ namespace, mode, topicsPattern }).catch((error: unknown) => {
-      if (toPulsarError(error).code !== "AuthorizationError") throw error;
+      // The public gateway does not allow the request.
+      if (!["AuthorizationError", "NotAllowedError"].includes(toPulsarError(error).code)) throw error;
     });
     const wanted = name.toString();
     const isWanted = (topic: string): boolean => topic === wanted || withoutPartition(topic) === wanted;
     if (answer === undefined || answer.topics?.some(isWanted)) return;
-    throw new PulsarError("TopicNotFound", `${namespace} lists neither ${wanted} nor a partition of it`);
+    const detail = `${namespace} lists neither ${wanted} nor a partition of it`;
+    throw Object.assign(new PulsarError("TopicNotFound", detail), { isUnlisted: true });
   }
 
   async #ask(connection: Connection, topic: string, authoritative: boolean): Promise<CommandLookupTopicResponse> {

@@ -321,7 +321,7 @@ export class RunningCluster implements Cluster {
     if (sources.length + topics.length === 0) return [];
     const { loadHeapMeter, Seeder, topicsSeed } = await import("./seed/index.ts");
     const heapLeftBytes = await loadHeapMeter();
-    const seeds: ParsedSeed[] = [topicsSeed(this.admin, topics)];
+    const seeds: ParsedSeed[] = [await topicsSeed(this.admin, topics)];
     for (const source of sources) {
       if (typeof source !== "string") seeds.push({ records: source });
       else seeds.push(await (await import("./seed/read-seed.ts")).readSeedFile(source));

@@ -25,7 +25,9 @@ export async function differencesOf(
   // The user's context and its credentials can belong to another cluster.
   const target = targetOf([fromFlags({ adminUrl, token: process.env.PULSEWIRE_TOKEN || undefined })]);
   try {
-    const { steps, conflicts } = await planOf(wanted, plannedCluster(target, runtime, rules));
+    // In development, a topic may keep nothing.
+    const topics = wanted.topics.map((topic) => ({ ...topic, needsKeeping: false, needsDeduplication: false }));
+    const { steps, conflicts } = await planOf({ ...wanted, topics }, plannedCluster(target, runtime, rules));
     return {
       changes: steps.flatMap((step) =>
         step.action === "set-policy" ? [`${shownTopic(step.topic)}: apply would ${stepText(step)}.`] : [],

@@ -8,5 +8,7 @@ export interface Planning extends PlannedCluster {
   readonly wanted: Wanted;
   readonly view: ClusterView;
   readonly schemas: SchemaPlan;
+  /** The topics that this run has created. They are still new if a later step has failed. */
+  readonly created: ReadonlySet<string>;
   readonly nowMs: number;
 }

@@ -21,7 +21,14 @@ it("derives the topic, its subscription and both letter topics", () => {
   const billing = subscription({ topic: orders, retryEnable: true, subscriptionProperties: properties });
   const all = wanted({ orders, billing });
   const subscriptions = [{ name: "s", initialPosition: "Earliest", properties, isReplicated: false }];
-  const common = { isOwned: true, schema: orders.schema.info, idlePolicies: {}, isReturnTopic: false };
+  const common = {
+    isOwned: true,
+    schema: orders.schema.info,
+    idlePolicies: {},
+    isReturnTopic: false,
+    needsKeeping: false,
+    needsDeduplication: false,
+  };
   const ofLetters = { ...common, origin: "billing in topics.ts", policies: {}, consumers: [] };
   expect(all).toEqual({
     orders: {
@@ -30,6 +37,7 @@ it("derives the topic, its subscription and both letter topics", () => {
       origin: "orders in topics.ts",
       partitions: 4,
       policies: { messageTTL: 60 },
+      needsDeduplication: true,
       definition: orders,
       subscriptions,
       consumers: [

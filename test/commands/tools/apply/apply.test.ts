@@ -8,6 +8,7 @@ import { inWorld } from "../../../oracles/world.ts";
 const host = useHostedModules();
 const owned = (name, setup = {}, schema = undefined) => defineTopic(name, { setup, schema });
 const subscribed = (topic, subscription, options = {}) => defineSubscription({ topic, subscription, ...options });
+const LIVE = { retention: { retentionTimeInMinutes: 0, retentionSizeInMB: 0 } };
 const said = (code, pattern) => ({ code, text: expect.stringMatching(pattern) });
 const status = (code) => Response.json({ reason: "on purpose" }, { status: code });
 /** Answers the writes to a path with a status, after `meanwhile`. */
@@ -40,7 +41,7 @@ test("prints its plan, asks only for the marked steps, and counts its changes", 
   await client.send("orders", "a");
   const orders = owned("orders", { policies: { messageTTL: 60, deduplicationEnabled: true } });
   const module = [
-    owned("public/new/mails", { partitions: 2 }, stringSchema()),
+    owned("public/new/mails", { partitions: 2, policies: LIVE }, stringSchema()),
     subscribed(orders, "a"),
     subscribed(orders, "b"),
   ];
@@ -56,6 +57,8 @@ test("prints its plan, asks only for the marked steps, and counts its changes", 
     "",
     "public/new/mails",
     "  + create the topic with 2 partitions",
+    "  + store a resent message only once (deduplicationEnabled: true)",
+    "  + set retention to { retentionTimeInMinutes: 0, retentionSizeInMB: 0 }",
     "  + keep the topic while it has no subscription (inactiveTopicPolicies with deleteWhileInactive: false)",
     "  + register the STRING schema",
     "",
@@ -65,7 +68,7 @@ test("prints its plan, asks only for the marked steps, and counts its changes", 
     "  ! create the subscription a, starting at the earliest message",
     "  ! create the subscription b, starting at the earliest message",
     "",
-    `The command would make 8 changes at ${adminUrl}. It asks before those marked with !. Nothing was changed.`,
+    `The command would make 10 changes at ${adminUrl}. It asks before those marked with !. Nothing was changed.`,
   ]);
   expect(text).toMatch(
     /now: 0, inherited\n +The shorter TTL drops unack.*now: false, inherited\n +The broker then drops/s,
@@ -78,7 +81,7 @@ test("prints its plan, asks only for the marked steps, and counts its changes", 
   const json = await apply(module, ["--json"]);
   expect([JSON.parse(json.stdout).status, json.text]).toEqual(["unconfirmed", expect.stringContaining("  ! set")]);
   expect(await apply(module.slice(0, 2), [], { answer: () => "y" })).toMatchObject(
-    said(0, /stops producers\.\nContinue.*\nMade 7 changes at \S+\.$/),
+    said(0, /stops producers\.\nContinue.*\nMade 9 changes at \S+\.$/),
   );
   expect(await apply(module, ["--check"])).toMatchObject(said(1, /1 change at \S+ It asks before the one marked/));
   expect(await apply(module.slice(0, 2))).toMatchObject(said(0, /^\S+ is up to date: 2 topics checked\.$/));
@@ -101,7 +104,11 @@ test("fails after four passes that leave a difference, and at once without a rig
 
 test("fails if another run creates the topic with other partitions", async ({ apply, admin }) => {
   const user = refusing("/partitions", 409, () => admin.topics.create("orders"));
-  const run = await apply([subscribed(owned("orders", { partitions: 2 }), "billing"), owned("mails")], [], user);
+  const run = await apply(
+    [subscribed(owned("orders", { partitions: 2 }), "billing"), owned("mails", { policies: LIVE })],
+    [],
+    user,
+  );
   expect(run).toMatchObject(
     said(1, /mails\n.* without partitions.*Still to do:\nConflict: orders .*has no partitions/s),
   );
@@ -114,6 +121,21 @@ test("takes no step of a later plan that was only confirmed for another topic", 
   const user = { ...refusing("/empty/messageTTL", 500, () => client.send("empty", "b")), answer: () => "y" };
   const run = await apply(module, [], user);
   expect([run, run.writes.length]).toMatchObject([said(1, "need a confirmation"), 3]);
+});
+
+test("still deduplicates a topic that it has created, if that step fails once", async ({ apply, admin }) => {
+  let failures = 1;
+  const intercept = async ({ url, isWrite }, pass) =>
+    isWrite && url.includes("/b/deduplicationEnabled") && failures-- > 0 ? status(500) : pass();
+  await admin.topics.create("old");
+  const run = await apply(
+    ["a", "b", "old"].map((name) => subscribed(owned(name), "s")),
+    [],
+    { intercept },
+  );
+  expect(run).toMatchObject(said(0, /Warning: old .*\n.*Declare deduplicationEnabled: true/));
+  const policies = ["a", "b", "old"].map((name) => admin.topics.getPolicy(name, "deduplicationEnabled"));
+  expect([failures, ...(await Promise.all(policies))]).toEqual([-1, true, true, undefined]);
 });
 
 test("plans again after a write that is lost, and after a plan that fails", async ({ apply }) => {
@@ -153,12 +175,14 @@ test("sets no TTL if the retention that would keep its messages is refused", asy
 test(
   "never skips a declared policy on a cluster without topic policies",
   async ({ apply }) => {
-    const declared = await apply([owned("t", { policies: { messageTTL: 5 } })]);
+    const declared = await apply([owned("t", { policies: { ...LIVE, messageTTL: 5 } })]);
     expect(declared).toMatchObject({
       ...said(1, /\nConflict: t .*Set topicLevelPoliciesEnabled.*\n1 conflict with/s),
       writes: [],
     });
-    expect(await apply([owned("t")])).toMatchObject(said(0, /Warning: t .*\n.*brokers can delete this topic/));
+    expect(await apply([owned("t", { policies: LIVE })])).toMatchObject(
+      said(0, /Warning: t .*\n.*brokers can delete this topic/),
+    );
   },
   { topicLevelPoliciesEnabled: false },
 );
@@ -228,7 +252,7 @@ test("rejects a bad module or argument before any write, and a check then exits 
 
 test("only subscribes to another package's topic that stores its letters", async ({ apply, admin, command }) => {
   await admin.namespaces.setPolicy("public/default", "messageTTL", 3600);
-  const errors = owned("errors", { partitions: 2 });
+  const errors = owned("errors", { partitions: 2, policies: { ...LIVE, deduplicationEnabled: false } });
   const theirs = host("library", { errors });
   const deadLetterPolicy = { maxRedeliverCount: 1, deadLetterTopic: errors };
   const module = [subscribed(owned("t", {}, stringSchema()), "s", { deadLetterPolicy })];

@@ -1,6 +1,8 @@
 // The rules of a plan. The long tests beside this file run the whole command, with modules and schemas.
-import { defineSubscription, defineTopic, PulsarError } from "@pulsewire/client";
+import { defineSubscription, defineTopic, MessageId, PulsarError } from "@pulsewire/client";
 import { adminPath, subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
+import { createNodeRuntime } from "@pulsewire/runtime/node";
+import { startClusters } from "@pulsewire/server/regions";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { wantedTopics } from "@pulsewire/workbench/definitions/wanted-topics";
 import { describe, expect, it, vi } from "vitest";
@@ -61,7 +63,13 @@ async function start(options = {}) {
 it("sets a retention before a TTL, and asks nothing on a topic without messages", async () => {
   await using s = await start();
   const module = [subscribed(orders({ policies: { messageTTL: 5, retention: kept(60) } }), "billing")];
-  expect(await s.summary(module)).toEqual(["create-topic", "retention", "messageTTL", "create-subscription"]);
+  expect(await s.summary(module)).toEqual([
+    "create-topic",
+    "deduplicationEnabled",
+    "retention",
+    "messageTTL",
+    "create-subscription",
+  ]);
   await s.fill();
   await s.t.admin.namespaces.setPolicy("public/default", "retention", kept(-1));
   expect(await s.summary(module)).toEqual(["retention", "messageTTL", "create-subscription"]);
@@ -336,7 +344,116 @@ describe("letter topics", () => {
     await using s = await start({ settings: { topicLevelPoliciesEnabled: false, ttlDurationDefaultInSeconds: 3600 } });
     const plan = await s.plan([subscribed(orders({}), "a", letters(1))]);
     expect([zeroed(plan), plan.conflicts]).toEqual([[], []]);
-    expect(plan.warnings.map(({ topic }) => topic)).toEqual([full("orders-a-RETRY"), full("orders-a-DLQ")]);
+    expect(plan.warnings.map(({ topic }) => topic)).toEqual(["orders", "orders-a-RETRY", "orders-a-DLQ"].map(full));
+  });
+});
+
+describe("a topic with setup that nothing keeps", () => {
+  const causes = async (s, ...module) => (await s.plan(module)).conflicts.map(({ cause }) => cause);
+
+  it("is a conflict that shows the retention to write, whether it exists or not", async () => {
+    await using s = await start();
+    const module = [
+      orders({ policies: { messageTTL: 60, compactionThreshold: 0 } }),
+      defineTopic("other", { setup: {} }),
+    ];
+    expect(await s.text(module)).toMatch(
+      /Conflict: orders .*\nConflict: other .*\n.*\n +setup: { policies: { retention: { retentionT/,
+    );
+    await s.t.admin.topics.createPartitioned("orders", 3);
+    await using _reader = await s.t.client.createReader({ topic: "orders", startMessageId: MessageId.earliest });
+    await s.t.admin.topics.setPolicy("orders", "retention", kept(0, 0));
+    expect(await causes(s, ...module)).toEqual(["not-kept", "not-kept"]);
+  });
+
+  it("is accepted with a subscription, a retention, a retention of 0 or compaction in its definitions", async () => {
+    await using s = await start();
+    const policies = [{ retention: kept(60) }, { retention: kept(0, 0) }, { compactionThreshold: 1 }];
+    const modules = [subscribed(orders({}), "s"), ...policies.map((own) => orders({ policies: own }))];
+    for (const definition of modules) expect(await causes(s, definition)).toEqual([]);
+    const dead = defineTopic("dead", { setup: {} });
+    expect(
+      await causes(s, dead, subscribed(orders({}), "s", letters(1, { deadLetterTopic: dead, keepLetters: false }))),
+    ).toEqual([]);
+  });
+
+  it.each([
+    ["a subscription of one partition", (admin) => admin.subscriptions.create("orders-partition-1", "s")],
+    ["its own retention", (admin) => admin.topics.setPolicy("orders", "retention", kept(5))],
+    ["its own compaction", (admin) => admin.topics.setPolicy("orders", "compactionThreshold", 5)],
+  ])("is accepted with %s on the cluster", async (_, prepare) => {
+    await using s = await start();
+    await s.t.admin.topics.createPartitioned("orders", 3);
+    await prepare(s.t.admin);
+    expect((await s.plan([orders({}), defineTopic("other", { setup: {} })])).conflicts).toMatchObject([
+      { topic: full("other") },
+    ]);
+  });
+
+  it.each([
+    ["retention", kept(5), { defaultRetentionTimeInMinutes: 5, defaultRetentionSizeInMB: -1 }, kept(0, 0)],
+    ["compactionThreshold", 5, { brokerServiceCompactionThresholdInBytes: 5 }, 0],
+  ])("is accepted if a new topic will inherit a %s", async (policy, value, settings, none) => {
+    await using s = await start();
+    await s.t.admin.namespaces.setPolicy("public/default", policy, value);
+    expect(await causes(s, orders({}))).toEqual([]);
+    await using byBrokers = await start({ settings });
+    expect(await causes(byBrokers, orders({}))).toEqual([]);
+    await byBrokers.t.admin.namespaces.setPolicy("public/default", policy, none);
+    expect(await causes(byBrokers, orders({}))).toEqual(["not-kept"]);
+  });
+
+  it("can declare what it inherits on a cluster without topic policies", async () => {
+    await using s = await start({ settings: { topicLevelPoliciesEnabled: false } });
+    const declaring = (retention, deduplicationEnabled) => orders({ policies: { retention, deduplicationEnabled } });
+    expect(await causes(s, orders({}))).toEqual(["not-kept"]);
+    expect(await s.summary([declaring(kept(0, 0), false)])).toEqual(["create-topic"]);
+    expect(await causes(s, declaring(kept(0, 0), true))).toEqual(["no-topic-policies"]);
+    await s.t.admin.namespaces.setPolicy("public/default", "deduplication", true);
+    await s.t.admin.namespaces.setPolicy("public/default", "retention", kept(5));
+    expect(await causes(s, declaring(kept(5), true))).toEqual([]);
+    expect(await causes(s, declaring(kept(0, 0), true))).toEqual(["no-topic-policies"]);
+  });
+});
+
+describe("deduplication that is not declared", () => {
+  const module = [subscribed(orders({}), "s")];
+  const outcome = async (s, definitions = module) => {
+    const { steps, warnings } = await s.plan(definitions);
+    return [...steps.flatMap(({ policy }) => policy ?? []), ...warnings.map(({ cause }) => cause)];
+  };
+
+  it("is set on a new topic, and only advised for an existing one, even if that is empty", async () => {
+    await using s = await start();
+    expect(await outcome(s)).toEqual(["deduplicationEnabled"]);
+    await s.t.admin.topics.create("orders");
+    expect(await outcome(s)).toEqual(["deduplication"]);
+    expect(await outcome(s, [subscribed("orders", "s")])).toEqual([]);
+    await s.t.admin.namespaces.setPolicy("public/default", "deduplication", true);
+    expect(await outcome(s)).toEqual([]);
+    await s.t.admin.topics.setPolicy("orders", "deduplicationEnabled", false);
+    expect(await outcome(s)).toEqual(["deduplication"]);
+    expect(await outcome(s, [subscribed(orders({ policies: { deduplicationEnabled: false } }), "s")])).toEqual([]);
+  });
+
+  it("is left alone in a replicated namespace, also by a seed", async () => {
+    await using clusters = await startClusters({ regions: ["east", "west"], replicatedNamespaces: ["public/default"] });
+    const east = clusters.cluster("east");
+    const cluster = plannedCluster(targetOf([fromFlags({ adminUrl: east.adminUrl })]), createNodeRuntime(), rules);
+    const exports = [...module, subscribed(defineTopic("public/new/t", { setup: {} }), "s")];
+    const topics = wantedTopics([{ module: "m", exports }]);
+    const plan = () => planOf({ topics, references: [], marks: new Map() }, cluster);
+    expect((await plan()).steps.filter(({ policy }) => policy)).toMatchObject([{ topic: "persistent://public/new/t" }]);
+    await east.seedAll([], { skipExisting: true }, topics);
+    const policies = topics.map(({ name }) => cluster.admin.topics.getPolicy(name, "deduplicationEnabled"));
+    expect([await Promise.all(policies), (await plan()).warnings]).toEqual([[undefined, true], []]);
+  });
+
+  it("gets a warning on a cluster without topic policies, unless the topic inherits it", async () => {
+    await using s = await start({ settings: { topicLevelPoliciesEnabled: false } });
+    expect([await outcome(s), (await s.plan(module)).conflicts]).toEqual([["no-topic-policies"], []]);
+    await s.t.admin.namespaces.setPolicy("public/default", "deduplication", true);
+    expect(await outcome(s)).toEqual([]);
   });
 });
 

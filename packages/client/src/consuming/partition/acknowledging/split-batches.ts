@@ -1,7 +1,7 @@
-import { encodeName, PENDING_ACK_SUFFIX } from "@pulsewire/protocol";
+import { canAskWithoutCreating, encodeName, PENDING_ACK_SUFFIX } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
 import { warnAloud } from "@pulsewire/runtime";
-import { canAskWithoutCreating, isPulsar2, storesBatchIndexes } from "../../../connection/broker-abilities.ts";
+import { isPulsar2, storesBatchIndexes } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { BatchProgress } from "../../../context/client-context.ts";
 import { toPulsarError } from "../../../errors/errors.ts";
@@ -80,7 +80,7 @@ export class SplitBatches {
     const connection = needsAnswer ? this.#connection : undefined;
     // A slash would make the name of the log that of another namespace.
     if (connection === undefined || this.#scope.options.subscription.includes("/")) return undefined;
-    return canAskWithoutCreating(connection) ? this.#ask(connection) : undefined;
+    return canAskWithoutCreating(connection.handshake) ? this.#ask(connection) : undefined;
   }
 
   /** Returns whether the messages that a delivery lacks were certainly acknowledged outside transactions. */

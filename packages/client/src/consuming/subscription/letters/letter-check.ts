@@ -1,9 +1,8 @@
 // Finds out whether a client can store letters in a topic, without creating the topic, a schema or a durable subscription.
 
-import { type TopicName, withoutPartition } from "@pulsewire/protocol";
+import { canAskWithoutCreating, type TopicName, withoutPartition } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
 import { KEEPING_SUBSCRIPTION, PUBLIC_GATEWAY_MARK } from "@pulsewire/protocol/letters";
-import { canAskWithoutCreating } from "../../../connection/broker-abilities.ts";
 import type { Connection } from "../../../connection/connection.ts";
 import type { ClientContext } from "../../../context/client-context.ts";
 import {
@@ -91,7 +90,7 @@ async function existingPartition(
 ): Promise<string | undefined> {
   const topic = name.toString();
   try {
-    if (canAskWithoutCreating(connection))
+    if (canAskWithoutCreating(connection.handshake))
       return (await lookup.partitionCount(topic, false)) > 0 ? name.partition(0) : topic;
     const { topics } = await lookup.topicsOfNamespace({ namespace: name.namespace });
     return topics?.find((listed) => listed === topic || withoutPartition(listed) === topic);
