@@ -13,6 +13,7 @@ import {
 } from "../../commands/tools/apply/apply-cases.ts";
 import {
   applied,
+  LIVE,
   newNamespace,
   SERVICE,
   type Site,
@@ -46,7 +47,7 @@ describe.each(["2.10.2", "3.0.7", "4.2.4", "5.0.1"] as const)("%s", (version) =>
     const topic = (name, setup) => `defineTopic(NS + "/${name}", { schema: stringSchema(), setup: ${setup} })`;
     const module = write(
       namespace,
-      `export default [${topic("a", "{}")}, ${topic("b", "{ partitions: 2, policies: { messageTTL: 5 } }")}];`,
+      `export default [${topic("a", `{ policies: { ${LIVE} } }`)}, ${topic("b", `{ partitions: 2, policies: { ${LIVE}, messageTTL: 5 } }`)}];`,
     );
     await applied(0, site(), module);
     const unmanaged = `persistent://${namespace}/unmanaged`;

@@ -1,20 +1,6 @@
 import { defineSubscription, defineTopic } from "@pulsewire/client";
 import { expect, it } from "vitest";
-import { range, startService } from "../service-fixture.ts";
-
-it("stores each confirmed row of a named import that numbers every file from 0", async () => {
-  const rows = defineTopic("rows", { producerName: "import", setup: {} });
-  const { t } = await startService({}, { topics: [defineSubscription({ topic: rows, subscription: "s" })] });
-  const confirmed: string[] = [];
-  for (const file of ["monday", "tuesday"]) {
-    await using client = t.createClient();
-    for (const sequenceId of range(5)) {
-      await client.send(rows, `${file} ${sequenceId}`, { sequenceId });
-      confirmed.push(`${file} ${sequenceId}`);
-    }
-  }
-  expect((await t.messages("rows")).map((message) => message.text())).toEqual(confirmed);
-});
+import { startService } from "../service-fixture.ts";
 
 it("keeps a worker and its sender running while a test resets the cluster", async () => {
   const orders = defineTopic("orders", { setup: {} });

@@ -5,7 +5,7 @@ import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
 import { expect, it } from "vitest";
 import { spawnCli } from "../../../support/spawn-cli.ts";
-import { applied, newNamespace, SERVICE, type Site, send, type useModules } from "./apply-fixture.ts";
+import { applied, LIVE, newNamespace, SERVICE, type Site, send, type useModules } from "./apply-fixture.ts";
 import { expectLifeCycle } from "./life-cycle.ts";
 
 /** Sends an order with the module `SERVICE`, and fails it until it is a dead letter. Checks both letters. */
@@ -131,7 +131,7 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
     const module = (setup) =>
       write(
         namespace,
-        `export default [defineTopic("${first}/a", { setup: {} }), defineTopic(NS + "/t", { setup: ${setup} })];`,
+        `export default ["${first}/a", NS + "/t"].map((name, i) => defineTopic(name, { setup: { policies: { ${LIVE} }, ...(i && ${setup}) } }));`,
       );
     for (const flag of ["--yes", "--dry-run"]) {
       expect(await applied(1, site(), module(`{ partitions: ${wanted} }`), flag)).toMatch(remedy);
@@ -319,7 +319,7 @@ export async function expectWithoutPolicies(site: Site, write: ReturnType<typeof
   const namespace = newNamespace();
   expect(await applied(1, site, write(namespace, SERVICE))).toContain("Set topicLevelPoliciesEnabled");
   expect(await site.admin.namespaces.list("public")).not.toContain(namespace);
-  const idle = 'export const idle = defineTopic(NS + "/idle", { setup: {} });';
+  const idle = `export const idle = defineTopic(NS + "/idle", { setup: { policies: { ${LIVE} } } });`;
   const module = write(namespace, idle + SERVICE.replace("deduplicationEnabled: true", ""));
   expect(await applied(0, site, module)).toMatch(/Warning: .*idle .*\n.*brokers can delete this topic/);
   await expectLetters(site.clientOptions, module);

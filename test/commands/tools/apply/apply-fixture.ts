@@ -74,3 +74,6 @@ export const orders = defineTopic(NS + "/orders", {
 export const billing = defineSubscription({
   topic: orders, subscription: "billing", type: "Shared", retryEnable: true, deadLetterPolicy: { maxRedeliverCount: 1 },
 });`;
+
+/** The retention with which a topic without a subscription says that it keeps nothing. */
+export const LIVE = "retention: { retentionTimeInMinutes: 0, retentionSizeInMB: 0 }";

@@ -2,7 +2,7 @@ import { startCluster } from "@pulsewire/server";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { afterAll, expect, it } from "vitest";
 import { expectQuotaRemedy, testApply } from "./apply-cases.ts";
-import { applied, siteOf, useModules } from "./apply-fixture.ts";
+import { applied, LIVE, siteOf, useModules } from "./apply-fixture.ts";
 
 const write = useModules();
 const cluster = await startCluster({
@@ -19,7 +19,10 @@ it("keeps a topic without subscriptions through the check for inactive topics", 
   await using t = await startTestCluster({ clock: "virtual", settings: { brokerDeleteInactiveTopicsEnabled: true } });
   await t.admin.topics.create("unmanaged");
   await t.admin.topics.stats("unmanaged");
-  const module = write("public/default", 'export default defineTopic("idle", { schema: stringSchema(), setup: {} });');
+  const module = write(
+    "public/default",
+    `export default defineTopic("idle", { schema: stringSchema(), setup: { policies: { ${LIVE} } } });`,
+  );
   expect(await applied(0, siteOf(t), module)).toContain("deleteWhileInactive: false");
   await t.time.advance(600_000);
   expect(await t.admin.topics.list("public/default")).toEqual(["persistent://public/default/idle"]);

@@ -3,14 +3,14 @@ import { pathToFileURL } from "node:url";
 import { PulsarClient } from "@pulsewire/client";
 import { expect } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
-import { applied, newNamespace, type Site, type useModules } from "./apply-fixture.ts";
+import { applied, LIVE, newNamespace, type Site, type useModules } from "./apply-fixture.ts";
 
 const shopWith = (fields, minutes) => `export const orders = defineTopic(NS + "/orders", {
   schema: jsonSchema(z.object({ ${fields} })),
   setup: { partitions: 3, policies: { retention: { retentionTimeInMinutes: ${minutes}, retentionSizeInMB: -1 } } },
 });`;
 const BILLING = `import { orders } from "../shop-1/topics.mjs";
-  export const invoices = defineTopic(NS + "/invoices", { schema: stringSchema(), setup: {} });
+  export const invoices = defineTopic(NS + "/invoices", { schema: stringSchema(), setup: { policies: { ${LIVE} } } });
   export const billing = defineSubscription({ topic: orders, subscription: "billing", type: "Shared" });`;
 const mailWith = (name, more) => `import { orders } from "../shop-1/topics.mjs";
   export { invoices } from "../billing/topics.mjs";

@@ -4,13 +4,13 @@ import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { afterAll, expect, it } from "vitest";
-import { applied, newNamespace, send, siteOf, useModules } from "./apply-fixture.ts";
+import { applied, LIVE, newNamespace, send, siteOf, useModules } from "./apply-fixture.ts";
 
 const t = await startTestCluster();
 afterAll(() => t.close());
 const site = siteOf(t);
 const write = useModules();
-const topic = (name) => `defineTopic(NS + "/${name}", { setup: { partitions: 2 } })`;
+const topic = (name) => `defineTopic(NS + "/${name}", { setup: { partitions: 2, policies: { ${LIVE} } } })`;
 const planned = async (...args) => JSON.parse(await applied(args.shift(), site, ...args, "--dry-run", "--json"));
 const local = (items) => items.flatMap(({ topic }) => topic?.replace(/.*\//, "") ?? []);
 const beside = (module, name, text) => {
@@ -24,7 +24,7 @@ it("uses a setup if the top-level code of the named package has created it", asy
   const theirs = write(
     namespace,
     `export const foreign = ${topic("foreign")};
-    export const helper = (name) => [name].map((own) => defineTopic(NS + "/" + own, { setup: {} }))[0];
+    export const helper = (name) => [name].map((own) => defineTopic(NS + "/" + own, { setup: { policies: { ${LIVE} } } }))[0];
     export const lateHelper = async (name) => (await 0, helper(name));
     Object.assign(globalThis, { defineTopic, NS });
     await 0;

@@ -16,12 +16,12 @@ import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
 import { project, startDev } from "../../server/dev-process.ts";
-import { applied, SERVICE, siteOf, useModules } from "./apply-fixture.ts";
+import { applied, LIVE, SERVICE, siteOf, useModules } from "./apply-fixture.ts";
 
 const moduleWith = useModules();
 const NS = "shop/eu";
 const MORE = `
-export const idle = defineTopic(NS + "/idle", { setup: { policies: { messageTTL: 60 } } });
+export const idle = defineTopic(NS + "/idle", { setup: { policies: { ${LIVE}, messageTTL: 60 } } });
 export const foreign = defineTopic("other/team/events", { schema: int32Schema() });
 export const audit = defineSubscription({
   topics: [orders, foreign], subscription: "audit", initialPosition: "Latest", subscriptionProperties: { team: "a" },
