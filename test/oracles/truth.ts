@@ -38,7 +38,9 @@ export async function observe({ admin, client }, earlier = undefined, isTouched 
         subscription,
         acknowledged: cursor.markDeletePosition + cursor.individuallyDeletedMessages,
       };
-      const waiting = await messagesIn(state, () => readAll(client.subscribe({ topic: part, subscription })));
+      const waiting = await messagesIn(state, () =>
+        readAll(client.subscribe({ topic: part, subscription, type: "Exclusive" })),
+      );
       truth.waiting.push(...waitingFor(subscription, waiting));
     }
     const reading = () => readAll(client.createReader({ topic: part, startMessageId: MessageId.earliest }));

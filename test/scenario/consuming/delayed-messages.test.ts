@@ -1,4 +1,4 @@
-import { defineSubscription, defineTopic } from "@pulsewire/client";
+import { defineSubscription, defineTopic, MessageId } from "@pulsewire/client";
 import { acknowledging, messages$ } from "@pulsewire/client/rxjs";
 import { describe, expect, it } from "vitest";
 import { startLogged } from "../client-api/logged-client.ts";
@@ -25,8 +25,35 @@ async function start(options = {}, clientOptions = {}, partitions = 0) {
     return got.splice(0).join(" ");
   };
   const codes = async () => (await t.pitfalls()).map(({ code }) => code);
-  return { ...logged, subscribe, consumer, handle, after, codes };
+  const done = async (promise) => (await Promise.all([promise, t.time.advance(1000)]))[0];
+  return { ...logged, done, subscribe, consumer, handle, after, codes };
 }
+
+async function loop({ consumer, handle }, acknowledge = "acknowledge") {
+  for await (const message of consumer) {
+    handle(message);
+    await consumer[acknowledge](message);
+  }
+}
+
+async function batches({ consumer, handle }) {
+  for (;;) {
+    const all = await consumer.batchReceive({ maxNumMessages: 4, timeoutMs: 400 }).catch(() => undefined);
+    if (all === undefined) return;
+    for (const message of all) handle(message);
+    if (all.length > 0) await consumer.acknowledgeCumulative(all.at(-1));
+  }
+}
+
+async function listen({ consumer, subscribe, handle }) {
+  await consumer.close();
+  await subscribe({ messageListener: (message, own) => handle(message) ?? own.acknowledge(message) });
+}
+
+const stream = ({ consumer, handle }) =>
+  messages$(consumer)
+    .pipe(acknowledging((message) => handle(message)))
+    .subscribe();
 
 describe("without a type", () => {
   it.each([
@@ -36,6 +63,12 @@ describe("without a type", () => {
     ["a run without a queue", { receiverQueueSize: 0 }, 0, (s) => s.consumer.run(s.handle)],
     ["a run with a retry topic", { retryEnable: true }, 0, (s) => s.consumer.run(s.handle)],
     ["runBatches", {}, 0, (s) => s.consumer.runBatches((all) => all.map((message) => s.handle(message)))],
+    ["a loop", { ackTimeoutMs: 1000 }, 3, loop],
+    ["a loop without a queue", { receiverQueueSize: 0 }, 0, loop],
+    ["a cumulative loop", {}, 0, (s) => loop(s, "acknowledgeCumulative")],
+    ["batchReceive", {}, 0, batches],
+    ["a listener", {}, 0, listen],
+    ["acknowledging", {}, 0, stream],
   ])("%s starts each message when it is due, and holds no key", async (_, options, partitions, run) => {
     await using s = await start(options, {}, partitions);
     void run(s);
@@ -44,9 +77,12 @@ describe("without a type", () => {
     expect([s.client.health().ready, s.lines, await s.codes()]).toEqual([true, [], []]);
   });
 
-  it("keeps the delay over a lost connection, a drain and a cumulative acknowledgement", async () => {
+  it.each([
+    ["run", (s) => s.consumer.run((message) => s.handle(message) ?? s.consumer.acknowledgeCumulative(message))],
+    ["a loop", (s) => loop(s, "acknowledgeCumulative")],
+  ])("%s keeps the delay over a lost connection, a drain and a cumulative acknowledgement", async (_, consume) => {
     await using s = await start();
-    void s.consumer.run((message) => s.handle(message) ?? s.consumer.acknowledgeCumulative(message));
+    void consume(s);
     expect(await s.after(10_000)).toBe("past now");
     await s.t.admin.topics.unload("jobs");
     expect(await s.after(10_000)).toBe("");
@@ -65,22 +101,95 @@ describe("without a type", () => {
     expect(asked.hits).toBeLessThan(10);
   });
 
-  it("gives the waiting messages to receive once the run has ended", async () => {
+  it("keeps the waiting messages for receive once the run has ended", async () => {
     await using s = await start();
     const stop = new AbortController();
     const running = s.consumer.run(s.handle, { signal: stop.signal });
     await s.after(1000);
     stop.abort();
     await running;
-    expect([(await s.consumer.receive()).text(), (await s.consumer.receive()).text()]).toEqual(["late", "soon"]);
+    void loop(s);
+    expect([await s.after(DELAY_MS - 2000), await s.after(2000), await s.after(DELAY_MS)]).toEqual([
+      "",
+      "soon",
+      "late",
+    ]);
   });
 
-  it("is not ready while delayed messages fill its memory, and names the types", async () => {
+  it.each([
+    ["waits", () => undefined],
+    ["is due in the queue", (s) => s.after(3 * DELAY_MS)],
+    [
+      "has been received since",
+      (s) => s.after(3 * DELAY_MS).then(() => s.consumer.batchReceive({ maxNumMessages: 2 })),
+    ],
+    ["is back with the broker", (s) => s.consumer.pause() ?? s.t.admin.topics.unload("jobs").then(() => s.after(5000))],
+    ["has yet to return after a seek", (s) => s.consumer.pause() ?? s.done(s.consumer.seek(MessageId.earliest))],
+  ])("a cumulative acknowledgement leaves out an overtaken message that %s", async (_, meanwhile) => {
+    await using s = await start();
+    const [, now] = await s.consumer.batchReceive({ maxNumMessages: 2 });
+    await meanwhile(s);
+    await s.consumer.acknowledgeCumulative(now);
+    await s.consumer.close();
+    void (await s.subscribe({ type: "Exclusive" })).run(s.handle);
+    expect(await s.after(1000)).toMatch(/^late soon( past)?$/);
+  });
+
+  it("a later cumulative acknowledgement covers the delayed messages that were received before it", async () => {
+    await using s = await start();
+    await s.consumer.batchReceive({ maxNumMessages: 2 });
+    await s.after(3 * DELAY_MS);
+    await s.client.send(topic, "last");
+    const all = await s.consumer.batchReceive({ maxNumMessages: 3 });
+    await s.consumer.acknowledgeCumulative(all.at(-1));
+    expect(all.map((message) => message.text())).toEqual(["late", "soon", "last"]);
+    expect(await s.consumer.close({ drain: true })).toEqual({ drained: true });
+    expect((await s.t.admin.topics.stats("jobs")).subscriptions.s.msgBacklog).toBe(0);
+  });
+
+  it.each([
+    ["a seek", {}, (s) => s.done(s.consumer.seek(MessageId.earliest)), "past now"],
+    ["a request for all messages", {}, (s) => s.consumer.redeliverUnacknowledgedMessages(), ""],
+    ["an unload", { subscriptionMode: "NonDurable" }, (s) => s.t.admin.topics.unload("jobs"), ""],
+    ["a request for all", { subscriptionMode: "NonDurable" }, (s) => s.consumer.redeliverUnacknowledgedMessages(), ""],
+  ])("gives each delayed message once after %s with %j", async (_, options, disturb, repeated) => {
+    await using s = await start(options);
+    void loop(s);
+    expect(await s.after(5000)).toBe("past now");
+    await disturb(s);
+    expect([await s.after(5000), await s.after(DELAY_MS), await s.after(DELAY_MS)]).toEqual([repeated, "soon", "late"]);
+  });
+
+  it("a non-durable subscription repeats nothing if it reconnects after a delayed message", async () => {
+    await using s = await start({ subscriptionMode: "NonDurable" });
+    await s.t.admin.subscriptions.create("jobs", "keeper", "earliest");
+    void loop(s);
+    const got = [await s.after(DELAY_MS + 1000)];
+    for (const ms of [DELAY_MS, 5000]) {
+      await s.t.admin.topics.unload("jobs");
+      got.push(await s.after(ms));
+    }
+    expect(got).toEqual(["past now soon", "late", ""]);
+  });
+
+  it("has no message available while only delayed ones are left", async () => {
+    await using s = await start();
+    await s.consumer.batchReceive({ maxNumMessages: 2 });
+    expect(await s.consumer.hasMessageAvailable()).toBe(false);
+    await s.after(DELAY_MS + 1000);
+    expect(await s.consumer.hasMessageAvailable()).toBe(true);
+  });
+
+  it.each([
+    ["run", (s) => s.consumer.run(s.handle)],
+    ["a loop", loop],
+    ["acknowledging", stream],
+  ])("%s is not ready while delayed messages fill its memory, and names the types", async (_, consume) => {
     await using s = await start({}, { memoryLimitBytes: 200_000 });
     await s.consumer.close();
     for (let i = 0; i < 60; i++) await s.t.client.send(topic, "x".padEnd(10_000), { deliverAfterMs: 60_000 });
     await s.t.client.send(topic, "behind");
-    void (await s.subscribe({ receiverQueueSize: 20 })).run(s.handle);
+    void consume({ ...s, consumer: await s.subscribe({ receiverQueueSize: 20 }) });
     expect(await s.after(10_000)).toBe("past now");
     const reason = expect.stringMatching(/"Shared" or "Key_Shared".*type: "Exclusive" to get them at once/);
     expect(s.client.health()).toMatchObject({ ready: false, stalls: [{ kind: "full", reason }] });
@@ -92,33 +201,9 @@ describe("without a type", () => {
 it.each([
   ["run on Exclusive", { type: "Exclusive" }, (s) => s.consumer.run(s.handle)],
   ["run on Failover", { type: "Failover" }, (s) => s.consumer.run(s.handle)],
-  [
-    "acknowledging",
-    {},
-    (s) =>
-      messages$(s.consumer)
-        .pipe(acknowledging((message) => s.handle(message)))
-        .subscribe(),
-  ],
-  [
-    "batchReceive",
-    {},
-    async (s) => {
-      for (const message of await s.consumer.batchReceive({ maxNumMessages: 4 })) {
-        s.handle(message);
-        await s.consumer.acknowledge(message);
-      }
-    },
-  ],
-  [
-    "a cumulative loop",
-    {},
-    async (s) => {
-      const all = await s.consumer.batchReceive({ maxNumMessages: 4 });
-      for (const message of all) s.handle(message);
-      await s.consumer.acknowledgeCumulative(all.at(-1));
-    },
-  ],
+  ["acknowledging on Exclusive", { type: "Exclusive" }, stream],
+  ["a loop on Exclusive", { type: "Exclusive" }, loop],
+  ["batchReceive on Exclusive", { type: "Exclusive" }, batches],
 ])("%s gets delayed messages at once, which is a pitfall", async (_, options, consume) => {
   await using s = await start(options);
   void consume(s);
@@ -126,6 +211,14 @@ it.each([
     "late soon past now",
     expect.arrayContaining(["delay-ignored"]),
   ]);
+});
+
+it("a reader gets delayed messages at once, also through its listener", async () => {
+  await using s = await start();
+  const options = { topic, startMessageId: MessageId.earliest };
+  expect((await (await s.client.createReader(options)).readNext()).text()).toBe("late");
+  await s.client.createReader({ ...options, readerListener: (message) => s.handle(message) });
+  expect(await s.after(1000)).toBe("late soon past now");
 });
 
 describe("delayed messages of a key", () => {

@@ -8,12 +8,13 @@ export const TRAITS = {
   getsReturns: "gets a returned dead letter",
   hasTransactions: "has the option `transaction`",
   drains: "can drain",
+  awaitsDelays: "waits for a delayed message without a `type`",
   acknowledgesParts: "acknowledges a part of a batch",
 } as const;
 
 export type Trait = keyof typeof TRAITS;
 
-const LOOP: readonly Trait[] = ["drains", "acknowledgesParts", "getsReturns"];
+const LOOP: readonly Trait[] = ["drains", "acknowledgesParts", "getsReturns", "awaitsDelays"];
 const HANDLER: readonly Trait[] = [...LOOP, "logsErrors", "knowsFinalError", "pauses"];
 const SERVICE: readonly Trait[] = [...HANDLER, "holdsKey", "usesRetryTopic", "hasTransactions"];
 

@@ -21,7 +21,8 @@ export interface Job {
 /** What a scenario can choose for a worker. */
 export interface WorkerOptions {
   readonly client: PulsarClient;
-  readonly type: SubscriptionType;
+  /** `undefined` leaves the type to the way in. */
+  readonly type: SubscriptionType | undefined;
   readonly retryMs: number;
   readonly maxRedeliverCount?: number;
   readonly retryEnable?: boolean;

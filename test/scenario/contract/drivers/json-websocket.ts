@@ -5,7 +5,7 @@ import { type Driver, SUBSCRIPTION } from "./driver.ts";
 /** On a real broker, this uses Pulsar's own WebSocket service, and so compares it with ours. */
 export const jsonWebSocket: Driver = async ({ broker, topic, type, retryMs, maxRedeliverCount, handle, report }) => {
   const query = new URLSearchParams({
-    subscriptionType: type,
+    ...(type && { subscriptionType: type }),
     negativeAckRedeliveryDelay: `${retryMs}`,
     ...(maxRedeliverCount !== undefined && { maxRedeliverCount: `${maxRedeliverCount}` }),
   });

@@ -62,4 +62,25 @@ export const DELIVERY: readonly Scenario[] = [
       },
     }),
   ),
+  {
+    name: "without a type, holds a delayed message back until it is due, unless the way follows an API of Pulsar",
+    dependsOnOrder: true,
+    async play(scene, { has }) {
+      const startedMs = new Map<string, number>();
+      await scene.start({ type: undefined }, ({ text }) => startedMs.set(text, Date.now()));
+      await scene.send("1", { deliverAfterMs: NEVER_MS });
+      const sentMs = Date.now();
+      await scene.send("2", { deliverAfterMs: 2000 });
+      await scene.send("3");
+      await scene.untilDone("23");
+      if (!has("awaitsDelays")) return expect(scene.done).toEqual([..."123"]);
+      // NestJS leaves the delay to the broker, which can be a second early.
+      expect(startedMs.get("2")).toBeGreaterThan(sentMs + 900);
+      await scene.until(async () => (await scene.backlog()) === 1);
+      await scene.stop();
+      expect(scene.done.toSorted()).toEqual([..."23"]);
+      await scene.start({ type: "Exclusive" });
+      await scene.untilDone("1");
+    },
+  },
 ];

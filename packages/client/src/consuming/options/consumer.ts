@@ -178,7 +178,7 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
     options?: AcknowledgeOptions,
   ): Promise<void>;
   /**
-   * Acknowledges a message and all earlier ones of its partition. Rejects with code
+   * Acknowledges a message and all earlier ones of its partition, except delayed ones that it has overtaken. Rejects with code
    * `CumulativeAcknowledgementNotAllowed` on Shared and Key_Shared subscriptions.
    */
   acknowledgeCumulative(message: Message<unknown> | MessageId, options?: AcknowledgeOptions): Promise<void>;

@@ -19,9 +19,9 @@ export class PartitionQueue implements MessageSink {
     if (!this.isDraining) this.#inbox.push(messages, inOrder);
   }
 
-  taken(message: ReceivedMessage): void {
+  taken(message: ReceivedMessage, isOvertaken = false): void {
     this.partition.observer.started(message);
-    this.partition.taken(message);
+    this.partition.taken(message, isOvertaken);
     message.entry.started.count++;
   }
 

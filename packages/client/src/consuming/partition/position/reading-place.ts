@@ -82,9 +82,9 @@ export class ReadingPlace {
     return this.#afterTaken;
   }
 
-  /** Records a message that the application has received. */
-  onTaken(message: ReceivedMessage): void {
-    this.#lastTaken = message;
+  /** Records a message that the application has received. After an overtaken one, a reconnection must not repeat the later ones. */
+  onTaken(message: ReceivedMessage, isOvertaken: boolean): void {
+    if (!isOvertaken) this.#lastTaken = message;
     this.#returned = undefined;
   }
 
