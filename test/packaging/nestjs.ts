@@ -69,7 +69,7 @@ async function main(): Promise<void> {
   }
 
   @Module({
-    imports: [PulsarModule, ClientsModule.register([{ name: "PULSAR", customClass: ClientPulsar, options: { client } }])],
+    imports: [PulsarModule, ClientsModule.register([{ name: "PULSAR", customClass: ClientPulsar, options: { client, replyTopic: "shop-replies" } }])],
     controllers: [Handlers],
     providers: [Database],
   })

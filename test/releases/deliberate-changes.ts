@@ -15,6 +15,10 @@ interface DeliberateChange {
 /** The deliberate changes since the last release. Empty this list when you record a release. */
 export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
   {
+    upgradeStep: "If you call `send` of NestJS's `ClientPulsar`, give each calling service a `replyTopic` of its own.",
+    breaks: ["documentation examples docs/guides/nestjs.md runs without a pitfall", "examples/nestjs"],
+  },
+  {
     upgradeStep: "After a rewind, a key that stays with its worker ends with its newest message.",
     // An acknowledgement that meets an unload waits until its message comes again. Two trades have six orders.
     allows({ plan, baseline }) {

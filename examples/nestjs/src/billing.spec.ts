@@ -13,7 +13,7 @@ let app: INestMicroservice;
 
 beforeEach(async () => {
   t = await startTestCluster({ clock: "virtual", network: "memory" });
-  pulsar = new ClientPulsar({ client: t.clientOptions });
+  pulsar = new ClientPulsar({ client: t.clientOptions, replyTopic: "test-replies" });
   const module = await Test.createTestingModule({ imports: [AppModule] })
     .overrideProvider("PULSAR")
     .useValue(pulsar)

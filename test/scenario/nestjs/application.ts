@@ -94,7 +94,7 @@ export class Scene {
   }
 
   caller(options: Partial<ClientPulsarOptions> = {}): ClientPulsar {
-    const caller = new ClientPulsar({ client: this.t.clientOptions, ...options });
+    const caller = new ClientPulsar({ client: this.t.clientOptions, replyTopic: "replies", ...options });
     onTestFinished(() => caller.close());
     return caller;
   }

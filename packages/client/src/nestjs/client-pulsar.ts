@@ -33,8 +33,8 @@ export interface ClientPulsarOptions extends PulsarTransportOptions {
    */
   requestTimeoutMs?: number;
   /**
-   * The persistent topic of the replies. Its name has to end in `replies`. Each caller reads all replies in it, so give a
-   * busy service its own. Default `replies`.
+   * The persistent topic of the replies, which `send` needs. Its name has to end in `replies`. A caller reads all replies
+   * in it, so give each calling service its own, such as `checkout-replies`. The replicas of a service can share it.
    */
   replyTopic?: string;
   /** Turns `{ pattern, data }` into the value to send. Bytes are sent as they are. Default: sends `data`. */
@@ -81,7 +81,7 @@ export class ClientPulsar extends ClientProxy {
   readonly #options: ClientPulsarOptions;
   readonly #connection: Connection;
   readonly #topics: Topics;
-  readonly #replyTopic: string;
+  readonly #replyTopic: string | undefined;
   readonly #timeoutMs: number;
   readonly #pending = new Map<string, Pending>();
   /** Events that are not stored yet. These promises never reject. */
@@ -103,8 +103,9 @@ export class ClientPulsar extends ClientProxy {
     this.#connection = new Connection(options, new Logger("ClientPulsar"));
     this.#topics = new Topics(options.namespace, "client");
     this.#timeoutMs = duration("requestTimeoutMs", options.requestTimeoutMs, 30_000, 1);
-    this.#replyTopic = this.#topics.of(optionalText("replyTopic", options.replyTopic) ?? "replies").name;
-    if (!isReplyTopic(this.#replyTopic)) {
+    const replyTopic = optionalText("replyTopic", options.replyTopic);
+    this.#replyTopic = replyTopic === undefined ? undefined : this.#topics.of(replyTopic).name;
+    if (this.#replyTopic !== undefined && !isReplyTopic(this.#replyTopic)) {
       throw new InvalidConfigurationError(
         `replyTopic must be a persistent topic whose name ends in "replies", not ${describe(options.replyTopic)}`,
       );
@@ -150,7 +151,10 @@ export class ClientPulsar extends ClientProxy {
     return result;
   }
 
-  /** Sends a request for each subscriber of the result, and emits its replies. */
+  /**
+   * Sends a request for each subscriber of the result, and emits its replies. Without the option `replyTopic`, the result
+   * fails at once with code `InvalidConfiguration`.
+   */
   // biome-ignore lint/suspicious/noExplicitAny: Nest declares these defaults.
   override send<TResult = any, TInput = any>(pattern: unknown, data: TInput): Observable<TResult> {
     return super.send.call(this.#remembering(pattern, data), pattern, data) as Observable<TResult>;
@@ -208,6 +212,12 @@ export class ClientPulsar extends ClientProxy {
 
   /** Sends a request. Returns a function that stops waiting for its replies. */
   protected override publish(packet: ReadPacket, callback: (packet: WritePacket) => void): () => void {
+    const replyTopic = this.#replyTopic;
+    if (replyTopic === undefined) {
+      throw new InvalidConfigurationError(
+        'send needs a topic for the replies to this service; add an option such as replyTopic: "checkout-replies" to ClientPulsar, with the name of the calling service',
+      );
+    }
     if (this.#connecting === undefined) throw closedError();
     const { clock, random } = this.#connection.runtime;
     const { name } = this.#topics.of(packet.pattern);
@@ -219,12 +229,12 @@ export class ClientPulsar extends ClientProxy {
     }).start();
     this.#pending.set(correlationId, { callback, replies: new Map() });
     const data = this.#snapshotOf(packet);
-    this.#replies ??= this.#receiveReplies();
+    this.#replies ??= this.#receiveReplies(replyTopic);
     const ready = Promise.withResolvers<unknown>();
     // If the reader cannot open, the request fails and ends its turn.
     this.#replies.then(ready.resolve, (err: unknown) => callback({ err }));
     this.#inTurn(packet, ready.promise, () => {
-      const request = { correlationId, replyTopic: this.#replyTopic, expiresAt };
+      const request = { correlationId, replyTopic, expiresAt };
       return this.#pending.has(correlationId) ? this.#send({ ...packet, data: data() }, request) : undefined;
     }).catch((err: unknown) => callback({ err }));
     return () => {
@@ -249,7 +259,8 @@ export class ClientPulsar extends ClientProxy {
   async #connect(): Promise<PulsarClient> {
     const client = this.#connection.open();
     // This question creates no topic. Any answer shows that the cluster is there and accepts the credentials.
-    await client.getPartitionsForTopic(this.#replyTopic).catch((error: PulsarError) => {
+    const topic = this.#replyTopic ?? this.#topics.of("replies").name;
+    await client.getPartitionsForTopic(topic).catch((error: PulsarError) => {
       if (error.code !== "TopicNotFound" && error.code !== "AuthorizationError") throw error;
     });
     if (this.#connecting !== undefined) this.#connection.setStatus("connected");
@@ -278,10 +289,10 @@ export class ClientPulsar extends ClientProxy {
   }
 
   /** Starts to receive replies. If that fails or ends, the next request starts again. */
-  #receiveReplies(): Promise<Reader<unknown>> {
+  #receiveReplies(replyTopic: string): Promise<Reader<unknown>> {
     // The broker forgets a reader with its connection, so a crash leaves nothing behind.
     const opening = this.#connection.open().createReader({
-      topic: this.#topics.of(this.#replyTopic),
+      topic: this.#topics.of(replyTopic),
       startMessageFromRollbackDurationMs: ROLLBACK_MS,
       // A request whose reply is missing fails with its own time limit.
       onGap: ({ message }) => this.#pending.size > 0 && new Logger("ClientPulsar").warn(message),

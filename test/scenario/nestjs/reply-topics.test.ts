@@ -1,0 +1,26 @@
+import { MessagePattern } from "@nestjs/microservices";
+import { lastValueFrom } from "rxjs";
+import { expect, it } from "vitest";
+import { Scene } from "./application.ts";
+
+it("rejects send at once without a replyTopic, sends nothing, and still emits", async () => {
+  const scene = await Scene.start();
+  const caller = scene.caller({ replyTopic: undefined });
+  await expect(lastValueFrom(caller.send("salary", "ann"))).rejects.toMatchObject({
+    code: "InvalidConfiguration",
+    message: expect.stringContaining('replyTopic: "checkout-replies"'),
+  });
+  await caller.connect();
+  await lastValueFrom(caller.emit("hired", "bob"));
+  expect(await scene.t.admin.topics.list("public/default")).toEqual(["persistent://public/default/hired"]);
+});
+
+it("keeps the replies of two services apart, and gives each replica its own", async () => {
+  const scene = await Scene.start();
+  await scene.serve([[MessagePattern("double"), (n: number) => 2 * n]]);
+  const callers = ["payroll-replies", "shop-replies", "shop-replies"].map((replyTopic) => scene.caller({ replyTopic }));
+  expect(await Promise.all(callers.map((caller, i) => lastValueFrom(caller.send("double", i + 1))))).toEqual([2, 4, 6]);
+  const stored = async (topic) =>
+    (await scene.t.messages(topic)).map((message) => JSON.parse(message.text()).response).sort();
+  expect([await stored("payroll-replies"), await stored("shop-replies")]).toEqual([[2], [4, 6]]);
+});
