@@ -28,8 +28,10 @@ async function workloadOf({ row, serviceUrl, ca, officialApi }: Assignment): Pro
   const tls = ca === undefined ? undefined : { ca };
   const telemetry = row.telemetry && (await sdkTelemetry());
   const client = new PulsarClient(defined<PulsarClientOptions>({ serviceUrl, tls, telemetry }));
-  if (row.transforms)
-    return ownWorkload(row, client, row.value === "zod" ? jsonSchema(PricedOrder) : undefined, pricedValues());
+  if (row.transforms) {
+    const schema = jsonSchema(PricedOrder, { storeInput: ["placedAt", "items[].price"] });
+    return ownWorkload(row, client, row.value === "zod" ? schema : undefined, pricedValues());
+  }
   if (row.mask)
     return ownWorkload(row, client, row.value === "zod" ? jsonSchema(MaskedOrder) : undefined, maskedValues());
   if (row.events)

@@ -196,7 +196,7 @@ describe.each(RELEASES.slice(RELEASES.indexOf(FIRST)))("after %s", (release) => 
     const topic = newTopic();
     const value = { id: "A", cents: 2 };
     await (await oldClient.createProducer({ topic, schema: old.jsonSchema(validator, options) })).send({ value });
-    const place = { topic, schema: today.jsonSchema(validator, options) };
+    const place = { topic, schema: today.jsonSchema(validator, { ...options, storeInput: ["cents"] }) };
     await (await client.createProducer(place)).send({ value });
     const consumer = await client.subscribe({ ...place, subscription: "s", initialPosition: "Earliest" });
     for (const writer of [release, "today"]) {

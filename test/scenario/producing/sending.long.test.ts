@@ -135,7 +135,7 @@ it("writes a waiting value in the forms of a Java topic, with the key from its c
   await t.client.createProducer({ topic: "t", schema: java });
   const Row = z.object({ at: z.date(), size: z.string().transform((text) => text.length) });
   const row = { at: new Date(1500), size: "abc" };
-  const topic = defineTopic("t", { schema: jsonSchema(Row), key: (value) => value.size });
+  const topic = defineTopic("t", { schema: jsonSchema(Row, { storeInput: ["size"] }), key: (value) => value.size });
   const first = client.send(topic, row);
   const atTheCall = structuredClone(row);
   row.at.setTime(0);

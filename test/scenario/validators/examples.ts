@@ -23,15 +23,16 @@ export interface Example {
   readonly values: readonly unknown[];
 }
 
-/** The examples whose payload has a text as the input of a transform. */
-const KEEPS_TEXT = /throws on its result|to a secret|transform of keys|morphs|transformations|a decimal/;
+/** The examples whose payload has the input of a transform. */
+const KEEPS_INPUT =
+  /throws on its result|to a secret|transform of keys|morphs|transformations|a decimal|^zod.*: (a transform|overwrite|stringbool)(,|$)|a transform (under catch|of one member)|mini: a pipe|a morph of a date|Effect .: an option|Effect 4: a renamed key/;
 /** The examples with a value that the derived definition does not allow. */
 const UNDESCRIBED =
   /under catch|preprocessor that throws|^zod 4: (optional items|formats)|Schema: a schema chosen|any object/;
 
 /** Returns the options without which `send` rejects a value of an example. */
 export function optionsFor(name: string): JsonSchemaOptions {
-  return { ...(KEEPS_TEXT.test(name) && ANY_INPUT), ...(UNDESCRIBED.test(name) && { definition: false }) };
+  return { ...(KEEPS_INPUT.test(name) && ANY_INPUT), ...(UNDESCRIBED.test(name) && { definition: false }) };
 }
 
 const iso = "2026-01-02T03:04:05.678Z";

@@ -1,12 +1,19 @@
 import { createHash } from "node:crypto";
+import { Logger } from "@nestjs/common";
 import { defineTopic, jsonSchema, keyValueSchema, stringSchema } from "@pulsewire/client";
+import { ClientPulsar } from "@pulsewire/client/nestjs";
+import { sendTo } from "@pulsewire/client/rxjs";
 import { toStandardJsonSchema } from "@valibot/to-json-schema";
 import { type } from "arktype";
+import { succeed } from "effect/Effect";
 import * as E4 from "effect/Schema";
 import { transform } from "effect/SchemaTransformation";
 import * as E3 from "effect3/Schema";
+import { lastValueFrom, of } from "rxjs";
+import Type from "typebox";
+import { Check, Decode } from "typebox/value";
 import * as v from "valibot";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { startLogged } from "../client-api/logged-client.ts";
 import { inTurns } from "../combinations.ts";
@@ -16,6 +23,8 @@ import { LIBRARIES, outputOf } from "./libraries.ts";
 const digest = (text: string) => createHash("sha256").update(text).digest();
 const hash = (text: string) => digest(text).toString("hex");
 const same = (value) => value;
+const stars = () => "****";
+const PIN = 711_114;
 const payloadOf = (validator, value, options?) =>
   JSON.parse(new TextDecoder().decode(jsonSchema(validator, options).encode(value)));
 
@@ -89,11 +98,70 @@ describe.each(LIBRARIES)("$name", ({ name, build, lacks }) => {
       "a text beside a converted number",
       (w) => w.transform(w.object({ b: w.string, n: w.double }), ({ b, n }) => ({ b, n: 2 * n })),
       { b: CARD, n: 1 },
-      ["a.b"],
+      ["a.b", "a.n"],
+    ],
+    ["a masked number", (w) => w.transform(w.double, stars), PIN, ["a"]],
+    ["a masked bigint", (w) => w.transform(w.bigint, stars), BigInt(PIN), ["a"]],
+    ["a masked flag", (w) => w.transform(w.boolean, stars), false, ["a"]],
+    ["a masked date", (w) => w.transform(w.date, stars), new Date(PIN), ["a"]],
+    ["a masked enum symbol", (w) => w.transform(w.enum(["flu", "hiv"]), stars), "hiv", ["a"]],
+    ["a hash of bytes", (w) => w.transform(w.bytes, (data) => new Uint8Array(digest(data))), new Uint8Array(32), ["a"]],
+    ["euros as cents", (w) => w.transform(w.double, (euros) => euros * 100), PIN, ["a"]],
+    ["the opposite flag", (w) => w.transform(w.boolean, (flag) => !flag), true, ["a"]],
+    ["a flag as a number", (w) => w.transform(w.boolean, Number), true, ["a"]],
+    ["a number as a flag", (w) => w.transform(w.double, (n) => n > 0), 1, ["a"]],
+    ["a word as a flag", (w) => w.transform(w.string, (text) => text === "yes"), "yes", ["a"]],
+    ["a number as its text", (w) => w.transform(w.double, String), PIN, ["a"]],
+    ["a length", (w) => w.transform(w.string, (text) => text.length), CARD, ["a"]],
+    ["a count that equals the only item", (w) => w.transform(w.array(w.double), (all) => all.length), [1], ["a[]"]],
+    ["NaN", (w) => w.transform(w.string, Number), "hunter2", ["a"]],
+    ["an invalid date", (w) => w.transform(w.string, (text) => new Date(text)), "secret", ["a"]],
+    ["the start of a text as a number", (w) => w.transform(w.string, Number.parseFloat), "3 secrets", ["a"]],
+    ["a text that a number rounds", (w) => w.transform(w.string, Number), `${CARD}111`, ["a"]],
+    ["a bigint that a number rounds", (w) => w.transform(w.bigint, Number), BigInt(`${CARD}111`), ["a"]],
+    [
+      "a number from an object",
+      (w) => w.transform(login(w), ({ name }) => name.length),
+      LOGIN,
+      ["a.name", "a.password"],
+    ],
+    ["numbers in a list", (w) => w.array(w.object({ b: w.transform(w.double, stars) })), [{ b: PIN }], ["a[].b"]],
+    ["numbers in a record", (w) => w.record(w.transform(w.double, stars)), { ann: PIN }, ["a.*"]],
+    ["a number in a union", (w) => w.union([w.boolean, w.transform(w.double, stars)]), PIN, ["a"]],
+    ["a key without a value", (w) => w.transform(w.record(w.unknown), Object.keys), { [CARD]: null }, ["a.*"]],
+    [
+      "a mask of a converted number",
+      (w) => w.transform(w.transform(w.string, Number), Number.isInteger),
+      `${PIN}`,
+      ["a"],
+    ],
+    [
+      "a mask of a converted date",
+      (w) => w.transform(w.object({ born: w.transform(w.string, (text) => new Date(text)) }), () => ({ age: 30 })),
+      { born: "1997-01-01" },
+      ["a.born"],
     ],
   ])("rejects %s", (_, make, a, fields) => expectRejected(field(make), { a }, fields));
 
-  it("rejects a hash of the whole value", () => expectRejected(build(hashed), CARD, [""]));
+  it("rejects a transform of the whole value", () => {
+    const whole = (make) => build((w) => w.transform(make(w), stars));
+    expectRejected(build(hashed), CARD, [""]);
+    expectRejected(
+      whole((w) => w.double),
+      PIN,
+      [""],
+    );
+    expectRejected(
+      whole((w) => w.object({ pin: w.double, isIll: w.boolean })),
+      { pin: PIN, isIll: true },
+      ["pin", "isIll"],
+    );
+    expectRejected(
+      whole((w) => w.array(w.object({ pin: w.double }))),
+      [{ pin: PIN }],
+      ["[].pin"],
+    );
+  });
 
   it("rejects a hash in one of two events", () => {
     const event = (w, name, text) => w.object({ type: w.enum([name]), text });
@@ -131,16 +199,19 @@ describe.each(LIBRARIES)("$name", ({ name, build, lacks }) => {
   each([
     ["a number", (w) => w.transform(w.string, Number), "3"],
     ["a bigint", (w) => w.transform(w.string, BigInt), "3"],
-    ["a flag", (w) => w.transform(w.string, (text) => text === "yes"), "yes"],
+    ["a number in another spelling", (w) => w.transform(w.string, Number), "012.50"],
+    ["a long text as a bigint", (w) => w.transform(w.string, BigInt), `${CARD}111`],
+    ["a bigint as a number", (w) => w.transform(w.bigint, Number), 3n],
+    ["a Date from a number", (w) => w.transform(w.double, (seconds) => new Date(seconds * 1000)), 3],
+    ["a Date from an object", (w) => w.transform(w.object({ ms: w.double }), ({ ms }) => new Date(ms)), { ms: 3 }],
+    ["a stored rounding", (w) => w.transform(w.double, Math.round), 2.4],
+    [
+      "values of each type beside a conversion",
+      (w) => w.object({ n: w.transform(w.string, Number), b: w.boolean, c: w.bigint, d: w.date, e: w.bytes }),
+      { n: "3", b: true, c: 5n, d: new Date(7), e: new Uint8Array([9]) },
+    ],
     ["a Date", (w) => w.transform(w.string, (text) => new Date(+text)), "3"],
     ["a URL", (w) => w.array(w.transform(w.string, (text) => new URL(text))), ["http://localhost"]],
-    ["a number from an object", (w) => w.transform(login(w), ({ name }) => name.length), LOGIN],
-    ["an enum symbol", (w) => w.transform(w.enum(["a", "b"]), hash), "a"],
-    [
-      "an object without text",
-      (w) => w.transform(w.object({ n: w.double, e: w.enum(["a"]) }), ({ n, e }) => [n, e]),
-      { n: 1, e: "a" },
-    ],
     ["a stored mask", (w) => w.transform(w.string, mask), CARD],
     ["an added field", (w) => w.transform(login(w), (data) => ({ ...data, size: 1 })), LOGIN],
     ["a default", (w) => w.object({ name: w.string, b: w.defaulted(w.string) }), { name: "ann" }],
@@ -160,7 +231,7 @@ describe.each(LIBRARIES)("$name", ({ name, build, lacks }) => {
       ["a"],
     );
     expectDelivered(
-      field((w) => w.transform(w.transform(w.string, Number), (n) => [n])),
+      field((w) => w.transform(w.transform(w.string, Number), (ms) => new Date(ms))),
       { a: "3" },
     );
     const count = (w) => w.object({ name: w.string, n: w.transform(w.string, Number) });
@@ -184,12 +255,16 @@ describe("a part that hides its transforms", () => {
     [z.object({ b: z.string() }).pipe(z.object({ b: z.string().transform(hash) })), { b: CARD }, ["a.b"]],
     [z.object({ b: z.string().transform(hash) }).and(z.object({ c: z.number().optional() })), { b: CARD }, ["a.b"]],
     [z.any().transform(({ b }) => ({ b: b.length })), { b: CARD }, ["a.*"]],
-  ])("keeps no text of zod (%#)", (a, value, fields) => {
+    [z.number().overwrite((n) => n * 100), PIN, ["a"]],
+    [z.preprocess((n) => n * 100, z.number()), PIN, ["a"]],
+    [z.any().transform((flag) => !flag), true, ["a"]],
+    [z.number().transform(stars).catch(""), PIN, ["a"]],
+  ])("keeps no input of zod (%#)", (a, value, fields) => {
     if (fields) expectRejected(z.object({ a }), { a: value }, fields);
     else expect(payloadOf(z.object({ a }), { a: value })).toEqual({ a: { b: true } });
   });
 
-  it("keeps no text of other libraries", () => {
+  it("keeps no input of other libraries", () => {
     const Login = v.object({ name: v.string(), password: v.string() });
     const login = { name: "ann", password: CARD };
     expectRejected(
@@ -204,6 +279,7 @@ describe("a part that hides its transforms", () => {
     );
     expectRejected(type({ a: "string" }).to({ a: type("string").pipe(hash) }), { a: CARD }, ["a"]);
     expectRejected(foreign(z.object({ a: z.string().transform(hash) })), { a: CARD }, ["*"]);
+    expectRejected(foreign(z.object({ a: z.number().transform((n) => -n) })), { a: PIN }, ["*"]);
   });
 
   it.each([
@@ -240,6 +316,15 @@ describe("Effect", () => {
       }
     }
     expectRejected(E3.standardSchemaV1(Login), { name: "ann", password: CARD }, ["password"]);
+  });
+
+  it("judges each field of a struct that has a default", () => {
+    const withDefault = (fields) =>
+      E4.toStandardSchemaV1(E4.Struct({ a: E4.Struct(fields).pipe(E4.withDecodingDefault(succeed({}))) }));
+    const fields = { n: E4.Number, at: E4.DateFromMillis, count: E4.FiniteFromString };
+    const a = { n: 1, at: 5, count: "3" };
+    expectDelivered(withDefault(fields), { a });
+    expectRejected(withDefault({ ...fields, card: text4(hash) }), { a: { ...a, card: CARD } }, ["a.card"]);
   });
 
   it("accepts a struct with a default and a renamed field", () => {
@@ -300,14 +385,62 @@ describe("a mask of zod that the writer skips", () => {
   });
 });
 
-it("accepts the keys of a record that are enum symbols", () => {
-  expectDelivered(z.record(z.enum(["a"]), z.number()).transform(Object.entries), { a: 1 });
+describe("a codec", () => {
+  const typebox = (from, decode) => {
+    const schema = Type.Object({ a: Type.Decode(from, decode) });
+    const validate = (value) =>
+      Check(schema, value) ? { value: Decode(schema, value) } : { issues: [{ message: "invalid" }] };
+    return { "~standard": { version: 1, vendor: "typebox", validate, jsonSchema: { input: () => ({ ...schema }) } } };
+  };
+  const zod = (from, decode, encode) => z.object({ a: z.codec(from, z.any(), { decode, encode }) });
+  const encrypt = (n) => `key:${n ^ 0xfffff}`;
+
+  it("converts to a date or an equal number", () => {
+    expectDelivered(
+      zod(z.number(), (ms) => new Date(ms), Number),
+      { a: 5 },
+    );
+    expectDelivered(zod(z.string(), Number, String), { a: "5" });
+    expectDelivered(
+      typebox(Type.Number(), (ms) => new Date(ms)),
+      { a: 5 },
+    );
+    expectDelivered(typebox(Type.String(), Number), { a: "5" });
+  });
+
+  it("keeps no other input, even if its encoder can restore it", () => {
+    expectRejected(
+      zod(z.number(), encrypt, (text) => text.slice(4) ^ 0xfffff),
+      { a: PIN },
+      ["a"],
+    );
+    expectRejected(z.object({ a: z.stringbool() }), { a: "true" }, ["a"]);
+    expectRejected(typebox(Type.Number(), encrypt), { a: PIN }, ["a"]);
+    expectRejected(
+      typebox(Type.Boolean(), (flag) => !flag),
+      { a: true },
+      ["a"],
+    );
+  });
+});
+
+it.each([
+  { definition: { type: "record", name: "Card", fields: [{ name: "pin", type: "int" }] } },
+  { definition: false },
+  { dialect: "java" },
+  { dialect: "python" },
+  { validateReceived: false },
+])("rejects a masked number with %j", (options) => {
+  const validator = z.object({ pin: z.int32().transform(stars) });
+  const attempt = () => payloadOf(validator, { pin: PIN }, options);
+  expect(attempt).toThrow(/^pin would be stored/);
+  expect(attempt).not.toThrow("1111");
+  expect(payloadOf(validator, { pin: PIN }, { ...options, storeInput: ["pin"] })).toEqual({ pin: PIN });
 });
 
 it("survives a result whose getter throws", () => {
   const get = () => expect.unreachable();
   const withGetter = (value) => Object.defineProperty({ ...value }, "a", { get });
-  expect(payloadOf(z.object({ a: z.number() }).transform(withGetter), { a: 1 })).toEqual({ a: 1 });
   expectRejected(z.object({ a: z.string() }).transform(withGetter), { a: CARD }, ["a"]);
 });
 
@@ -328,14 +461,18 @@ describe("storeInput", () => {
     expect(() => payloadOf(validator, { a: [], ab: "x", card: CARD }, { storeInput: ["a"] })).toThrow(/^ab would/);
   });
 
+  it.each(["ids[]", "a.b", "*"])("takes the name that the error shows for the key %j", (key) => {
+    expectRejected(z.object({ [key]: hashed }), { [key]: CARD }, [key]);
+  });
+
   it.each(["a", [1], null, true])("rejects %j", (storeInput) => {
     expect(() => jsonSchema(validator, { storeInput })).toThrow("storeInput must be an array of field names");
   });
 });
 
 describe("send", () => {
-  const schema = jsonSchema(z.object({ password: z.string().transform(hash) }));
-  const login = { password: CARD };
+  const schema = jsonSchema(z.object({ password: z.string().transform(hash), pin: z.number().transform(stars) }));
+  const login = { password: CARD, pin: PIN };
 
   it.each([
     ["a validator", { schema }, login],
@@ -350,12 +487,23 @@ describe("send", () => {
     await using s = await startLogged();
     const topic = defineTopic("a", options);
     const producer = await s.client.createProducer({ topic });
-    for (const send of [() => s.client.send(topic, value), () => producer.send({ value })]) {
+    using logged = vi.spyOn(Logger.prototype, "error").mockReturnValue();
+    const nest = new ClientPulsar({ client: s.client });
+    for (const send of [
+      () => s.client.send(topic, value),
+      () => producer.send({ value }),
+      () => lastValueFrom(of({ value }).pipe(sendTo(producer))),
+      () => lastValueFrom(nest.emit(topic, value)),
+    ]) {
       const error = await send().catch(same);
       expect(error.code).toBe("SchemaEncoding");
-      expect(error.message).toMatch(/password would be stored .* before send, or .*storeInput: \["password"\]/);
-      expect(error.message).not.toContain(CARD);
+      expect(error.message).toMatch(
+        /password, pin would be stored .* before send, or .*storeInput: \["password","pin"\]/,
+      );
+      expect(error.message).not.toContain("1111");
     }
+    await nest.close();
+    expect(String(logged.mock.calls)).not.toContain("1111");
     expect([await s.t.messages("a"), s.lines]).toEqual([[], []]);
   });
 });

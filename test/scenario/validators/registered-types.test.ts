@@ -3,13 +3,13 @@ import { type } from "arktype";
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { LIBRARIES } from "./libraries.ts";
+import { ANY_INPUT, LIBRARIES } from "./libraries.ts";
 
 const MAX = 2n ** 63n - 1n;
 
 /** Checks that a reader with only the registered schema gets the first value, and that `encode` rejects the second. */
 function expectOnlyFirst(validator, good, bad, field: string): void {
-  const schema = jsonSchema(validator);
+  const schema = jsonSchema(validator, ANY_INPUT);
   const registered = jsonSchema({ definition: new TextDecoder().decode(schema.info.schema) });
   expect(() => registered.decode(schema.encode(good))).not.toThrow();
   expect(() => schema.encode(bad)).toThrow(new RegExp(`^${field} (must be|is missing)`));

@@ -299,9 +299,10 @@ it.each([
   ["valibot's unknown", v.object, v.pipe(v.unknown(), v.transform(inCents))],
   ["arktype's unknown", type, type("unknown").pipe(inCents)],
 ])("applies a transform of %s once although it changes its argument", (_, object, a) => {
-  const field = jsonSchema(object({ a }));
+  const field = jsonSchema(object({ a }), ANY_INPUT);
   expect(field.decode(field.encode({ a: { n: 1 } }))).toEqual({ a: { n: 100 } });
-  const whole = jsonSchema(a);
+  expect(() => jsonSchema(a).encode({ n: 1 })).toThrow("storeInput");
+  const whole = jsonSchema(a, ANY_INPUT);
   expect(whole.decode(whole.encode({ n: 1 }))).toEqual({ n: 100 });
 });
 
@@ -311,7 +312,8 @@ it.each([
   ["valibot's pipe", v.pipe(v.any(), v.object({ a: v.pipe(v.any(), v.transform(inCents)) }))],
   ["arktype's to", type("unknown").to({ a: type("unknown").pipe(inCents) })],
 ])("applies a transform once although it changes a field within %s", (_, validator) => {
-  const schema = jsonSchema(validator);
+  expect(() => jsonSchema(validator).encode({ a: { n: 1 } })).toThrow("storeInput");
+  const schema = jsonSchema(validator, ANY_INPUT);
   expect(schema.decode(schema.encode({ a: { n: 1 } }))).toEqual({ a: { n: 100 } });
 });
 

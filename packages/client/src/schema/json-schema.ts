@@ -48,8 +48,9 @@ export interface JsonSchemaOptions {
   /** The function that parses JSON text. By default, integers beyond 2^53 are `bigint` values. */
   parse?: (text: string) => unknown;
   /**
-   * The fields whose text may be stored as the input of a transform, such as `query`, `user.tags[]` or `""` for the whole
-   * value. `send` rejects such a text in other fields, because it can be a secret that the transform hides. Default: none.
+   * The fields that may be stored as the input of a transform, such as `query`, `user.tags[]` or `""` for the whole value.
+   * `send` rejects such an input in other fields, because it can be a secret that the transform hides. A conversion to a
+   * `Date`, a `URL` or an equal number needs no entry. Default: none.
    */
   storeInput?: readonly string[];
   /** Whose forms of times, bytes and names the JSON has. Default: those of the client that registered the schema. */

@@ -71,7 +71,7 @@ describe.each<[string, StandardValidator]>([
   });
 
   it.each([{}, { definition: false }] as const)("writes the validated value and reads it back: %o", (options) => {
-    const schema = jsonSchema(validator, options);
+    const schema = jsonSchema(validator, { ...options, storeInput: ["size"] });
     const data = schema.encode(sent) as Uint8Array;
     expect(text(data)).toContain(`"big":[5,${MAX}]`);
     expect(JSON.parse(text(data))).toMatchObject({ at: DATE.toISOString(), count: 3, size: "abc" });
@@ -104,8 +104,12 @@ describe("a JSON schema with a validator", () => {
     ["a large double", z.number(), 2 ** 60, "1.152921504606847e+18", 2 ** 60],
     ["a union", events, { at: DATE, id: 1n, n: 2 }, `{"at":${ISO},"id":1,"n":2}`, { at: DATE, id: 1n, n: 2 }],
     ["a string that looks like a date", z.string(), DATE.toISOString(), ISO, DATE.toISOString()],
-  ])("writes and reads %s", (_, validator, sent, json, received) => {
-    for (const schema of [withField(validator), withField(validator, { definition: false })]) {
+  ])("writes and reads %s", (name, validator, sent, json, received) => {
+    const storeInput = name.startsWith("a transform") ? ["a"] : [];
+    for (const schema of [
+      withField(validator, { storeInput }),
+      withField(validator, { definition: false, storeInput }),
+    ]) {
       expect(text(schema.encode({ a: sent }))).toBe(`{"a":${json}}`);
       expect(schema.decode(utf8(`{"a":${json}}`))).toEqual({ a: received });
     }
@@ -276,7 +280,8 @@ it.each([
   }),
   WITH_ID.transform(({ id, inner }) => ({ id, n: inner.n })),
 ])("writes computed defaults and no stripped keys beside a transform (%#)", (validator) => {
-  const payload = jsonSchema(validator, { storeInput: ["id"] }).encode({ inner: { n: 1, secret: 1 }, secret: 2 });
+  const schema = jsonSchema(validator, { storeInput: ["id", "inner.n"] });
+  const payload = schema.encode({ inner: { n: 1, secret: 1 }, secret: 2 });
   expect(JSON.parse(text(payload))).toMatchObject({ id: expect.any(String), inner: { n: 1 } });
   expect(text(payload)).not.toContain("secret");
 });

@@ -71,6 +71,8 @@ export interface UnionShape {
    * field's name in the result. The other fields pass unchanged.
    */
   readonly fieldTargets?: ReadonlyMap<string, string> | undefined;
+  /** Whether the transform supplies a default. It then hides the transforms of the value's parts, as in Effect 4. */
+  readonly isDefault?: boolean | undefined;
   /** The validator of this part alone, if the library has one. */
   validator?: StandardValidator | undefined;
   /** For each member, whether its own validator accepts a value. Decides between members that look alike in JSON. */

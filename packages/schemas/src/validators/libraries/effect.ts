@@ -41,7 +41,11 @@ type Parser = (value: unknown, ...context: object[]) => { _tag: string };
 /** Reads the encoded side, which is what the validator takes. */
 export function readEffect(node: Ast, read: (part: Ast) => Shape): Shape {
   if (node.ast || node._tag === undefined) return read(node.ast ?? node.type!);
-  if (node.encoding) return marked(checked(read(encoded(node))));
+  if (node.encoding) {
+    const shape = marked(checked(read(encoded(node))));
+    const isDefault = encoded(node).context?.isOptional && !node.context?.isOptional;
+    return isDefault && shape.kind === "union" ? { ...shape, isDefault } : shape;
+  }
   const tag = node._tag.replace("Keyword", "");
   switch (tag) {
     case "Transformation":
