@@ -1,6 +1,8 @@
 import { MessagePattern } from "@nestjs/microservices";
+import { defineTopic } from "@pulsewire/client";
+import { startTestCluster } from "@pulsewire/server/testing";
 import { lastValueFrom } from "rxjs";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { Scene } from "./application.ts";
 
 it("rejects send at once without a replyTopic, sends nothing, and still emits", async () => {
@@ -23,4 +25,14 @@ it("keeps the replies of two services apart, and gives each replica its own", as
   const stored = async (topic) =>
     (await scene.t.messages(topic)).map((message) => JSON.parse(message.text()).response).sort();
   expect([await stored("payroll-replies"), await stored("shop-replies")]).toEqual([[2], [4, 6]]);
+});
+
+it("uses a declared reply topic without retention on a cluster that creates no topics", async () => {
+  const setup = { policies: { retention: { retentionTimeInMinutes: 0, retentionSizeInMB: 0 } } };
+  const topics = { double: defineTopic("double", { setup }), replies: defineTopic("shop-replies", { setup }) };
+  const settings = { allowAutoTopicCreation: false };
+  const scene = new Scene(await startTestCluster({ clock: "virtual", network: "memory", settings, topics }));
+  onTestFinished(() => scene.t.close());
+  await scene.serve([[MessagePattern("double"), (n: number) => 2 * n]]);
+  expect(await lastValueFrom(scene.caller({ replyTopic: "shop-replies" }).send("double", 4))).toBe(8);
 });
