@@ -38,7 +38,7 @@ function testSetUpTopics(start): void {
     for (const index of [0, 1, 2]) await admin.topics.delete(`${orders.name}-partition-${index}`, { force: true });
     const consumer = await client.subscribe(billing);
     await client.send(orders, "late");
-    expect((await consumer.receive(20_000))?.text()).toBe("late");
+    expect((await consumer.receive()).text()).toBe("late");
     await client.send(defineTopic(`${namespace}/other`), "automatic");
     expect(await topics()).toContain(`persistent://${namespace}/other`);
   });
@@ -83,7 +83,8 @@ function testSetUpTopics(start): void {
     const consumer = await client.subscribe(billing);
     const texts = new Set();
     for (let i = 0; i < 900; i++) texts.add((await consumer.receive()).text());
-    expect([texts.size, await consumer.receive(1000)]).toEqual([900, undefined]);
+    expect(texts.size).toBe(900);
+    await expect(consumer.receive(1000)).rejects.toMatchObject({ code: "Timeout" });
   });
 }
 
