@@ -272,7 +272,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       const { stage } = attempt.loan;
       const isDone = (wasOpen && !hasThrown) || stage === "acknowledged" || stage === "transaction";
       // The handler can have skipped the later messages of a failed key, whatever becomes of the failed one.
-      if (isNamed || !isDone) this.#blockAfter(batch, attempt);
+      if (isNamed || !isDone || hasFailed(attempt)) this.#blockAfter(batch, attempt);
     }
     this.#giveBack(batch, returned);
   }
@@ -290,7 +290,7 @@ export class BatchWorkers extends Scheduler<BatchWork> {
         !batch.blocked.has(attempt) &&
         statesOf(message).mayStart(message);
       (isWanted ? wanted : returned).push(attempt);
-      if (!isWanted && attempt.loan.stage !== "acknowledged") this.#blockAfter(batch, attempt);
+      if (!isWanted && (attempt.loan.stage !== "acknowledged" || hasFailed(attempt))) this.#blockAfter(batch, attempt);
     }
     this.#giveBack(batch, returned);
     return wanted;
@@ -310,6 +310,11 @@ export class BatchWorkers extends Scheduler<BatchWork> {
     const { successors, blocked } = batch;
     for (let next = successors.get(attempt); next && !blocked.has(next); next = successors.get(next)) blocked.add(next);
   }
+}
+
+/** A message that the handler has rejected itself can be a dead letter by now, and so be acknowledged. */
+function hasFailed({ loan, failures }: LoanAttempt): boolean {
+  return loan.failures > failures;
 }
 
 function halvesOf(attempts: readonly LoanAttempt[]): LoanAttempt[][] {
