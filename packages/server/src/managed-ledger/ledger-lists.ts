@@ -69,7 +69,7 @@ class StoredLedgerLists implements LedgerLists {
   async #ledgersAt(key: string): Promise<ReadonlyMap<number, LedgerUse> | undefined> {
     const found = await this.#metadata.get(key);
     if (found === undefined || found.value.length === 0) return new Map();
-    const stored = decoded(found.value);
+    const stored = decodeList(found.value);
     if (stored === undefined) return undefined;
     const { ledgers = [], cursorsLedgerId, ledgerId: compacted } = stored;
     // The bookies no longer need a ledger that is only in tiered storage.
@@ -82,7 +82,8 @@ class StoredLedgerLists implements LedgerLists {
   }
 }
 
-function decoded(bytes: Uint8Array): Stored | undefined {
+/** Returns `undefined` for an empty or damaged value. */
+export function decodeList(bytes: Uint8Array): Stored | undefined {
   let value: unknown;
   try {
     value = decodeJson(bytes);

@@ -55,10 +55,11 @@ export function requireTarget({ name, settings }: TieredContext): OffloadTarget 
 export async function discardCopy(
   { name, storage, settings, store }: TieredContext,
   ledgerId: number,
-  { location, uuid, complete }: OffloadRecord,
+  offload: OffloadRecord,
 ): Promise<void> {
+  const { location, uuid } = offload;
   const target = storage.offloaders.targetToStore(location, settings().target);
-  await storage.discarded.add({ ledgerId, uuid, ledgerName: name, target }, { complete });
+  await storage.discarded.add({ ledgerId, uuid, ledgerName: name, target }, offload);
   // Change the list before the objects are deleted. If the last change of the list had an unknown result, the copy may
   // be complete, and this change fails.
   try {

@@ -34,6 +34,8 @@ export interface OffloadRecord {
   bookkeeperDeleted: boolean;
   /** The time of the last change, in ms since 1970. */
   changedMs: number;
+  /** Set if the copy came with a backup. Its objects are never deleted, because the original cluster can need them. */
+  isInherited?: true;
 }
 
 /** Progress of the last request to offload a topic. The names of the states are Pulsar's. */
