@@ -31,6 +31,12 @@ it("starts from the image's file without a warning, and with Pulsar's defaults",
   });
 });
 
+it("syncs the journal with the image's file", async () => {
+  expect(standaloneFile()).toContain("\njournalSyncData=true\n");
+  const { storage } = await started(standaloneFile());
+  expect(storage.bookie?.journalSyncData).not.toBe(false);
+});
+
 it("takes the defaults of a chosen version despite the image's file", async () => {
   const { settings } = await started(standaloneFile(), ["--pulsar-version", "3.2"]);
   expect(settings).toMatchObject({
