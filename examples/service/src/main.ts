@@ -15,7 +15,6 @@ const client = new PulsarClient({
   authentication: PULSAR_TOKEN_FILE ? tokenFileAuthentication(PULSAR_TOKEN_FILE) : undefined,
   logger: console,
 });
-await startBilling(client);
 
 function respond(response: ServerResponse, status: number, body: unknown): void {
   // Let callers reuse their connections, but not while the service stops.
@@ -44,10 +43,6 @@ const server = createServer(async (request, response) => {
   }
 });
 
-server.listen(Number(process.env.PORT ?? 3000), "127.0.0.1", () => {
-  console.log(`listening on http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-});
-
 let isStopping = false;
 
 /** Accepts no more requests, finishes those that have been started, and then the orders in progress. */
@@ -67,3 +62,12 @@ async function stop(): Promise<void> {
 }
 
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, stop);
+
+await startBilling(client).catch((error) => {
+  if (error.code !== "AlreadyClosed") throw error; // A signal during the start is no failure.
+});
+if (!isStopping) {
+  server.listen(Number(process.env.PORT ?? 3000), "127.0.0.1", () => {
+    console.log(`listening on http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  });
+}

@@ -3,4 +3,6 @@ import { startBilling } from "./billing.ts";
 
 const client = new PulsarClient({ serviceUrl: process.env.PULSEWIRE_URL ?? "pulsar://localhost:6650" });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => client.close({ drain: true }));
-await startBilling(client);
+await startBilling(client).catch((error) => {
+  if (error.code !== "AlreadyClosed") throw error; // A signal during the start is no failure.
+});
