@@ -4,7 +4,7 @@ import { testDeadLetters } from "../../interop/dead-letters/cases.ts";
 import { forSuite } from "../../support/suite-options.ts";
 
 const SHORT =
-  /^(refuses unless|finds the retry|keeps letters open|does not take|sends waiting|finishes an|returns the versions|returns letters to a retry|keeps the letters if)/;
+  /^(shares |refuses unless|finds the retry|keeps letters open|does not take|sends waiting|finishes an|returns the versions|returns letters to a retry|keeps the letters if)/;
 
 testDeadLetters(
   forSuite(() => startCluster()),

@@ -5,10 +5,12 @@ import { expect, vi } from "vitest";
 import { runWorker } from "./crashing-worker.ts";
 import { testReturns } from "./returns.ts";
 import { type Address, numbered, testIn } from "./scene.ts";
+import { testSharedTopics } from "./shared-topics.ts";
 
 export function testDeadLetters(address: () => Address, isWanted = (_name: string) => true): void {
   const test = testIn(address, isWanted);
   testReturns(test);
+  testSharedTopics(test);
 
   test("groups and filters letters by their reasons, prints these as text, and returns letters without them", async (scene) => {
     const why = (name: string, text: string) => ({

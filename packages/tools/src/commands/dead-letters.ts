@@ -50,7 +50,7 @@ function parser(): Command {
     .addOption(new Option("--dismiss", "remove the letters from the list without sending them").conflicts("redrive"))
     .option("--any-origin", "include letters that name another topic or subscription, such as imported ones")
     .option("-y, --yes", "do not ask first")
-    .option("--dead-letter-topic <topic>", "where the letters are (default: TOPIC-SUBSCRIPTION-DLQ)");
+    .option("--dead-letter-topic <topic>", "look only there (default: TOPIC-SUBSCRIPTION-DLQ, and shared topics)");
   return withTargetOptions(command).addHelpText("after", EXAMPLES);
 }
 

@@ -7,6 +7,7 @@ import { printable } from "../printable.ts";
 import { topicNamed } from "../target/find-topic.ts";
 import { withCluster } from "../target/open-cluster.ts";
 import { Progress } from "../terminal/progress.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { keptLettersAdvice } from "./kept-letters.ts";
 import { findLetters, type LetterPlaces, LetterSearch, USAGE } from "./letter-search.ts";
 import { groupsOf, printLines, ROWS_MAX, tableOf } from "./list-letters.ts";
@@ -30,6 +31,7 @@ export function runDeadLetters(
     const origin = { topic: topicNamed(topic), subscription, ownsAll: options.anyOrigin === true };
     const given = options.deadLetterTopic;
     const places = await findLetters(cluster, origin, { given, needsOrigin: options.redrive === true });
+    if (given === undefined) for (const line of searchedText(places)) note(line);
     if (places.letterTopics.length === 0) {
       const advice = isLetterTopic(origin.topic) ? USAGE : "Name another topic with --dead-letter-topic";
       note(`${deadLetterTopic(origin.topic.name, subscription)} does not exist. ${advice}.`);
@@ -56,7 +58,7 @@ export function runDeadLetters(
       for (const line of isDone ? await keptLettersAdvice(cluster, places.names) : waiting) note(line);
     };
     if (options.redrive || options.dismiss) {
-      const found = await reading(countLetters(letters, options));
+      const found = await reading(countLetters(letters, places, options));
       noteForeign();
       if (found.wanted > 0 || selection.filter.mismatch())
         await reading(requireKnownFields(new LetterSearch(cluster, places), selection, options));
@@ -89,6 +91,15 @@ export function runDeadLetters(
     await noteAdvice(waiting);
     return 0;
   });
+}
+
+/** Returns the lines that name where the command has looked for letters, and where it could not. */
+function searchedText({ letterTopics, shared: { topics, skipped } }: LetterPlaces): string[] {
+  const names = new Set([...letterTopics, ...topics.map(({ topic }) => topic)].map(({ name }) => shownTopic(name)));
+  return [
+    ...(names.size === 0 ? [] : [`Looked in ${[...names].join(", ")}.`]),
+    ...(skipped.length === 0 ? [] : [`Could not look for a shared dead-letter topic in ${skipped.join(", ")}.`]),
+  ];
 }
 
 /** Rejects with a `UsageError` if a comparison fits no value, or selects a letter only because none has its field. */

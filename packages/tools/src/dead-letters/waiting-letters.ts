@@ -7,10 +7,15 @@ import { failureOf, type LetterPlaces } from "./letter-search.ts";
 
 /** Returns lines that say how many returned letters wait for a worker, and how to send them on. Empty if none waits. */
 export async function waitingLettersAdvice(cluster: OpenCluster, places: LetterPlaces): Promise<string[]> {
-  const { origin, names, areCopies } = places;
+  const { origin, names, areCopies, shared } = places;
   if (areCopies) return [];
   const { source, subscription } = failureOf(origin);
-  const also = retryTopicsOf(source, subscription, names).map(({ name }) => ({ topic: name, subscription }));
+  // A shared topic has no open letter of the origin once all have been returned.
+  const retryTopics = [
+    ...retryTopicsOf(source, subscription, names),
+    ...shared.topics.flatMap(({ way }) => way?.topic ?? []),
+  ];
+  const also = retryTopics.map(({ name }) => ({ topic: name, subscription }));
   const topic = shownTopic(source.name);
   return (await findWaitingCopies(cluster, names, { also })).flatMap((waiting) => {
     const own = waiting.groups.find(
