@@ -34,7 +34,7 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
 - { topic: orders-billing-RETRY, subscriptions: [billing] }
 - { topic: orders-billing-DLQ, subscriptions: [dead-letters] }' > seed.yaml`,
       "start --seed seed.yaml",
-      "pulsewire tail orders --subscription billing --count 2",
+      "pulsewire tail orders --subscription billing --acknowledge --count 2",
       LETTER,
       0,
       1,

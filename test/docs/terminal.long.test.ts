@@ -33,6 +33,8 @@ it("the commands of the guide succeed in their order", { timeout: 180_000 }, asy
     .map(([, code]) => code)
     .join("")
     .replaceAll("npx --no-install pulsewire", "pulsewire")
+    // The reader's output is a terminal.
+    .replaceAll(/^pulsewire tail .*--subscription.*/gm, "$& > consumed.txt")
     .replaceAll("pulsar://pulsar.example.com:6650", cluster.serviceUrl)
     .replaceAll("http://pulsar.example.com:8080", cluster.adminUrl);
   expect(script).not.toMatch(/example\.com|localhost/);

@@ -5,8 +5,8 @@ import { isFromPulsar } from "@pulsewire/runtime/web-service";
 const TIMEOUT_MS = 10_000;
 
 export interface ClusterMembersOptions {
-  /** The cluster's admin REST API. */
-  admin: WebService;
+  /** The cluster's admin REST API. Without it, only `hosts` and `allow` count. */
+  admin: WebService | undefined;
   /** Hosts of the cluster that are already known. */
   hosts: readonly string[];
   /** Further addresses that clients may reach, such as `broker-*.example.com:6650`. */
@@ -56,11 +56,13 @@ export class ClusterMembers {
   }
 
   async #isListed(host: string, authorization: string | undefined): Promise<boolean> {
+    const { admin } = this.#options;
+    if (admin === undefined) return false;
     const headers = authorization === undefined ? {} : { authorization };
     const request = new AbortController();
     this.#requests.add(request);
     try {
-      const response = await this.#options.admin.send({
+      const response = await admin.send({
         method: "GET",
         path: "/admin/v2/brokers",
         headers,

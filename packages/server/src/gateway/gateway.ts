@@ -40,8 +40,8 @@ export interface GatewayOptions {
   sha256: Sha256;
   /** The URL of the cluster, such as `pulsar://pulsar.example.com:6650`. It can name several brokers. */
   serviceUrl: string;
-  /** The URL of its admin REST API. */
-  adminUrl: string;
+  /** The URL of its admin REST API. Without it, the gateway forwards no requests, and cannot list the brokers. */
+  adminUrl: string | undefined;
   /** Further brokers that clients may connect to, such as `broker-*.example.com:6650`. */
   allow: readonly string[];
   host: string;
@@ -72,7 +72,7 @@ export interface GatewayOptions {
 export class Gateway implements AsyncDisposable {
   readonly #options: GatewayOptions;
   readonly #entry: readonly BrokerAddress[];
-  readonly #http: GatewayHttp;
+  readonly #http: GatewayHttp | undefined;
   readonly #members: ClusterMembers;
   readonly #allowed: AllowedBrokers;
   readonly #connections = new Set<GatewayConnection>();
@@ -84,18 +84,20 @@ export class Gateway implements AsyncDisposable {
     this.#options = options;
     const { network, clusterTls: tls, allow } = options;
     this.#entry = addressesOf(options.serviceUrl, tls);
-    const adminUrl = readServiceUrl(options.adminUrl);
-    const admin = new WebService(network, {
-      serviceUrl: adminUrl,
-      tls,
-      authenticateRedirects: true,
-      timeoutMs: REQUEST_MS,
-    });
-    const hosts = [...this.#entry, ...adminUrl.hosts].map(({ host }) => host);
+    const adminUrl = options.adminUrl === undefined ? undefined : readServiceUrl(options.adminUrl);
+    const admin =
+      adminUrl &&
+      new WebService(network, {
+        serviceUrl: adminUrl,
+        tls,
+        authenticateRedirects: true,
+        timeoutMs: REQUEST_MS,
+      });
+    const hosts = [...this.#entry, ...(adminUrl?.hosts ?? [])].map(({ host }) => host);
     const members = new ClusterMembers({ admin, hosts, allow });
     this.#members = members;
     this.#allowed = new AllowedBrokers(this.#entry, members, tls);
-    this.#http = new GatewayHttp({ ...options, admin, adminUrl, members });
+    this.#http = admin && adminUrl && new GatewayHttp({ ...options, admin, adminUrl, members });
   }
 
   /** Throws a `TypeError` for an invalid URL. Rejects with a `NetworkError` if a port cannot be opened. */
@@ -150,7 +152,7 @@ export class Gateway implements AsyncDisposable {
       ...{ network, host, port: httpPort, tls, messageBytesMax: this.#frameBytesMax },
       access: new WebAccess({ ...this.#options, advertisedAddress: host }),
       onWebSocket: onChannel,
-      onRequest: rules === undefined ? this.#http.answer : notServed,
+      onRequest: rules === undefined && this.#http ? this.#http.answer : notServed,
       onRefused: (remoteAddress: string, reason: string) => onRejected(`${remoteAddress}: ${withFlags(reason)}`),
     };
     this.#listeners.push(await listenWeb(web));

@@ -38,7 +38,7 @@ export function textClient(target: Target, runtime: ServerRuntime, timeoutSecond
 }
 
 /** The statuses with which Pulsar declines to delete something that is missing or in use. */
-export const NOT_DELETED: readonly number[] = [404, 409, 412];
+const NOT_DELETED: readonly number[] = [404, 409, 412];
 
 /**
  * Returns a network that wraps each successful answer in a JSON string. The admin client then resolves with the text,

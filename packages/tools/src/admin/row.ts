@@ -22,8 +22,6 @@ export interface Context {
   readonly runtime: ServerRuntime;
   /** Prints a line to standard output immediately, so that it also appears if the subcommand fails. */
   print(line: string): void;
-  /** Prints a warning to standard error. The exit code stays as it is. */
-  warn(message: string): void;
 }
 
 /** A subcommand. */

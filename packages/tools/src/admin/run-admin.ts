@@ -55,12 +55,7 @@ async function execute(args: readonly string[], { runtime, env, out, err }: Surr
     parseRest(cursor, row.options, row.subject.label),
   );
   const path = row.subject.pathOf(name);
-  const context = {
-    name,
-    runtime,
-    print: (text: string): void => out(escapeControls(text)),
-    warn: (message: string): void => err(escapeControls(`Warning: ${message}`)),
-  };
+  const context = { name, runtime, print: (text: string): void => out(escapeControls(text)) };
   if (timeoutSeconds < 1) throw new UsageError("--request-timeout must be at least 1");
   const target = await resolveTarget(globals, env, err, true);
   try {

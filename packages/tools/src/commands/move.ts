@@ -36,7 +36,7 @@ function parser(): Command {
     .option("--to <url>", "URL of the target cluster, such as pulsar://pulsar.example.com:6650 (required)")
     .option(
       "--to-admin-url <url>",
-      "URL of its admin REST API (default: the same host with port 8080, or 8443 for TLS)",
+      "URL of its admin REST API (default: port 8080 if --to has 6650, and 8443 for 6651 with TLS)",
     )
     .option("--to-token <token>", "token for the target cluster, or file:PATH (default: no authentication)")
     .option("--to-trust-certs <file>", "certificates that the target cluster's certificate is checked with")

@@ -5,6 +5,12 @@ import type { Clock, Timer } from "@pulsewire/runtime";
 /** Time between two checks of a socket, in ms. */
 const CHECK_MS = 250;
 
+/** Returns whether another program reads what is written to a file descriptor. */
+export function isPipe(fd: number): boolean {
+  const file = fstatSync(fd);
+  return file.isFIFO() || file.isSocket();
+}
+
 /**
  * Calls `onClosed` when the reader of a pipe has gone, such as `head`. Otherwise only the next write would reveal this,
  * which never comes on an idle topic. Does nothing for other files, and where the platform cannot tell.

@@ -10,7 +10,7 @@ import { adminOptionsOf, explainFailure } from "../target/open-cluster.ts";
 import type { PrintedTarget } from "../target/printed-command.ts";
 import { flagOf, type SettingKey } from "../target/sources.ts";
 import { proxyOptionsOf, resolveTarget, type Target, targetOf } from "../target/target.ts";
-import { checkedAdminUrl, checkedUrl, shownUrl, usesTls, usualAdminUrl } from "../target/urls.ts";
+import { checkedAdminUrl, checkedUrl, impliedAdminUrl, shownUrl, unknownAdminUrl, usesTls } from "../target/urls.ts";
 import { MoveError } from "./move-error.ts";
 import type { MoveOptions } from "./move-options.ts";
 import type { Report } from "./report.ts";
@@ -105,7 +105,9 @@ function adminUrlOfTarget({ to, toAdminUrl }: MoveOptions): string {
   if (!url.startsWith("pulsar")) {
     throw new UsageError(`--to must be a URL such as pulsar://pulsar.example.com:6650, not ${shownUrl(url)}`);
   }
-  return toAdminUrl === undefined ? usualAdminUrl(url) : checkedAdminUrl(toAdminUrl, "--to-admin-url");
+  const adminUrl = toAdminUrl === undefined ? impliedAdminUrl(url) : checkedAdminUrl(toAdminUrl, "--to-admin-url");
+  if (adminUrl === undefined) throw unknownAdminUrl(url, "--to-admin-url");
+  return adminUrl;
 }
 
 async function nameOf(admin: PulsarAdmin, explain: (error: PulsarError) => string | undefined): Promise<string> {

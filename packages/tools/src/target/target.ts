@@ -7,7 +7,7 @@ import type { PrintedOptions, PrintedTarget } from "./printed-command.ts";
 import { isLastingFile, openTlsFiles } from "./secret-files.ts";
 import { fromClientConf, fromEnvironment, fromFlags, type SettingKey, type Source } from "./sources.ts";
 import type { Environment, TargetOptions, TargetSettings } from "./target-options.ts";
-import { areAmong, checkedAdminUrl, checkedUrl, impliedAdminUrl, shownUrl, usesTls } from "./urls.ts";
+import { areAmong, checkedAdminUrl, checkedUrl, impliedAdminUrl, shownUrl, unknownAdminUrl, usesTls } from "./urls.ts";
 
 const DEFAULT_URL = "pulsar://127.0.0.1:6650";
 
@@ -138,8 +138,7 @@ function flagsOf(sources: readonly Source[], place?: Source): PrintedOptions {
 /** Returns the admin URL. Throws a `UsageError` if it is unknown. */
 export function adminUrlOf({ adminUrl, url }: Target): Given {
   if (adminUrl !== undefined) return adminUrl;
-  const advice = "Add --admin-url, such as http://HOST:8080";
-  throw new UsageError(`This needs the admin API, whose port does not follow from ${shownUrl(url.value)}. ${advice}`);
+  throw unknownAdminUrl(url.value, "--admin-url");
 }
 
 /** Returns the client's option for the proxy. Throws a `UsageError` for an invalid URL. */

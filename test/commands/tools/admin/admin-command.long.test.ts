@@ -32,8 +32,8 @@ const GRAMMAR =
 
 /** Returns what must be equal of the two tools' outcomes. */
 function comparable({ code, out, err: all }: Outcome, { args, exchanges, err: theirs }: Run): Outcome {
-  // pulsar-admin has no warnings, and prints "null" before a reason that is not the broker's.
-  const err = all.replace(/^Warning: .*\n|^null\n\nReason: /gm, "");
+  // pulsar-admin prints "null" before a reason that is not the broker's.
+  const err = all.replace(/^null\n\nReason: /gm, "");
   const lines = out
     .replace(/org\.apache\.[\w.$]+Exception: /, "")
     .replace(VERSION_5_FIELDS, "")
@@ -84,6 +84,20 @@ function changesIn(exchanges: readonly Pick<Exchange, "method" | "path" | "body"
 /** pulsar-admin fails with a NullPointerException if this policy is not set. */
 const crashes = ({ err }: Run): boolean => err.startsWith("java.lang.NullPointerException");
 
+/** Commands that we reject on purpose, with the start of our message. The reference of commands lists these differences. */
+const REJECTED: ReadonlyMap<string, string> = new Map([
+  ["topics delete acme/app/parts", "persistent://acme/app/parts is a partitioned topic"],
+  ["namespaces set-retention public/brief --time 30s --size 500K", "--time would be rounded down"],
+  ["namespaces set-retention public/brief --time 30s --size 1G", "--time would be rounded down"],
+]);
+
+/** Returns whether a run is one of these, and checks our outcome then. */
+function checkIfRejected({ code, out, err }: Outcome, { args }: Run): boolean {
+  const message = REJECTED.get(args.join(" "));
+  if (message !== undefined) expect.soft([code, out, err.slice(0, message.length)]).toEqual([1, "", message]);
+  return message !== undefined;
+}
+
 it("sends the requests of pulsar-admin, and prints what it prints for the same answers", async () => {
   for (const run of RUNS.filter((run) => !crashes(run))) {
     const sent: Pick<Exchange, "method" | "path" | "body">[] = [];
@@ -93,11 +107,14 @@ it("sends the requests of pulsar-admin, and prints what it prints for the same a
       const recorded = run.exchanges.find(
         (exchange) => targetOf(exchange.method, exchange.path) === targetOf(method, path),
       );
+      // Only our `topics delete` asks whether a missing topic has partitions.
+      if (recorded === undefined && run.out.startsWith("Failed to delete")) return Response.json({ partitions: 0 });
       return new Response(recorded === undefined ? `not sent: ${path}` : recorded.answer, {
         status: recorded?.status ?? 400,
       });
     };
     const ours = await outcomeOf(run.args, { ...NODE, network: { ...NODE.network, fetch } });
+    if (checkIfRejected(ours, run)) continue;
     expect.soft(comparable(ours, run), run.args.join(" ")).toEqual(comparable(run, run));
     expect.soft(changesIn(sent), run.args.join(" ")).toEqual(changesIn(run.exchanges));
   }
@@ -137,6 +154,7 @@ const OTHER_ANSWER: readonly RegExp[] = [
   / -ist/, // Without the topic for snapshots of transactions.
   /^topics (create|delete) acme\/missing/, // Other words for a missing namespace.
   /^topics offload-status cold -/, // Other words for a missing driver.
+  /^namespaces get-retention public\/brief/, // Not set, because we reject the command before it.
   /^topics expire-messages-all/, // Names any of the subscriptions.
 ];
 
@@ -163,6 +181,7 @@ it("has the outcomes on our server that pulsar-admin has on Pulsar", async () =>
   for (const run of RUNS.filter((run) => !crashes(run) && run.exchanges.length > 0)) {
     const command = run.args.join(" ");
     const ours = await outcomeOf(["--admin-url", cluster.adminUrl, ...run.args], NODE);
+    if (checkIfRejected(ours, run)) continue;
     const isIn = (patterns: readonly RegExp[]): boolean => patterns.some((pattern) => pattern.test(command));
     if (isIn(OTHER_STATUS)) expect.soft(ours.code, `${command} is listed as different`).not.toBe(run.code);
     else if (isIn([VARYING, ...OTHER_ANSWER])) expect.soft(ours.code, `${command}: ${ours.err}`).toBe(run.code);

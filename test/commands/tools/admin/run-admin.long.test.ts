@@ -223,19 +223,6 @@ it("warns that --auth-params needs --auth-plugin", async () => {
   ]);
 });
 
-it.each([
-  ["30s", "500K", /^Warning: --time .* turns retention off.*\nWarning: --size .* turns retention off/],
-  ["0", "500K", /^Warning: --size is rounded down to 0 MB, which turns retention off. Use at least 1M$/],
-  ["30s", "1G", /^Warning: --time is rounded down to 0 minutes. Use at least 1m$/],
-  ["0", "0", /^$/],
-])("warns if the retention %s and %s is rounded down to 0", async (time, size, warning) => {
-  const answer = (): Response => new Response(null, { status: 204 });
-  for (const group of ["namespaces", "topics", "topicPolicies"]) {
-    const args = [group, "set-retention", group === "namespaces" ? "a/b" : "a", "-t", time, "-s", size];
-    expect(await admin(args, { answer })).toEqual([0, expect.stringMatching(warning)]);
-  }
-});
-
 it("waits for a compaction if asked to, and fails if the compaction failed", async () => {
   const statuses = ["RUNNING", "RUNNING", "ERROR"];
   const answer = (): Response => Response.json({ status: statuses.shift(), lastError: "no space" });

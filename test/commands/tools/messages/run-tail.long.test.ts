@@ -122,6 +122,34 @@ it.runIf(process.platform === "linux")("ends quietly when head has closed the pi
   expect({ ...result }).toEqual({ stdout: "0\n", stderr: "" });
 });
 
+it.runIf(process.platform === "linux").each(['"$@"', '"$@" | cat'])(
+  "consumes into the socket or pipe of %s only with --acknowledge",
+  async (script) => {
+    const topic = await terminal.topic();
+    await fill(topic, [1, 1]);
+    const tail = [
+      process.execPath,
+      ...CLI_PROGRAM,
+      "tail",
+      topic,
+      "-s",
+      "keep",
+      "-n",
+      "2",
+      "--url",
+      terminal.cluster.serviceUrl,
+    ];
+    const run = (...flags: string[]) =>
+      promisify(execFile)("bash", ["-o", "pipefail", "-c", script, "bash", ...tail, ...flags]);
+    await expect(run()).rejects.toMatchObject({
+      code: 1,
+      stdout: "",
+      stderr: expect.stringContaining("--acknowledge"),
+    });
+    expect((await run("--acknowledge")).stdout).toBe("0\n1\n");
+  },
+);
+
 it("warns once about a field of the filter that no message has, also while it follows", async () => {
   const topic = await terminal.topic();
   await terminal.send(topic, ['{"quantity":5}', '{"quantity":6}']);

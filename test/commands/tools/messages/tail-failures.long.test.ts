@@ -107,7 +107,7 @@ it.each([
     for (const topic of ["typo", "typo-partition-0", "__typo", "non-persistent://public/default/typo"]) {
       for (const args of [
         ["tail", topic],
-        ["tail", topic, "-s", "s"],
+        ["tail", topic, "-s", "s", "--acknowledge"],
         ["topics", topic],
         ["dead-letters", topic, "s"],
       ]) {

@@ -62,7 +62,7 @@ it.each(Object.entries(WAYS))(
       await runCli("topics", "create", "acme/shop/orders", ...flags),
       await runCli("topics", "create", "public/shop/orders", ...flags),
       await runCli("tail", ODD, "--until-end", ...flags),
-      await runCli("tail", "orders", "--subscription", ODD, "--until-end", ...flags),
+      await runCli("tail", "orders", "--subscription", ODD, "--acknowledge", "--until-end", ...flags),
     ];
     vi.stubEnv("PULSEWIRE_ADMIN_URL", "");
     await runCli("context", "use", "production");

@@ -8,10 +8,10 @@ import { printedCommand } from "@pulsewire/tools/target/printed-command";
 import { ClusterRequests } from "@pulsewire/tools/target/requests";
 import { resolveTarget } from "@pulsewire/tools/target/target";
 import { type TargetOptions, withTargetOptions } from "@pulsewire/tools/target/target-options";
-import { checkedUrl, usualAdminUrl } from "@pulsewire/tools/target/urls";
+import { checkedUrl } from "@pulsewire/tools/target/urls";
 import { formatJson } from "@pulsewire/tools/terminal/json";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 
 const DESCRIPTION = `Explains why a subscription receives no messages: the reason, the consumer responsible, and what to do.
 
@@ -29,9 +29,8 @@ export const explain: CliCommand = {
   async run(args, runtime) {
     const command = parser().parse([...args], { from: "user" });
     const { cluster, json, ...given } = command.opts<Options>();
-    const adminUrl =
-      given.adminUrl ?? (cluster === undefined ? undefined : usualAdminUrl(checkedUrl(cluster, "--cluster")));
-    const target = await resolveTarget({ ...given, adminUrl }, process.env);
+    const url = cluster === undefined ? given.url : checkedUrl(cluster, "--cluster");
+    const target = await resolveTarget({ ...given, url }, process.env);
     const requests = new ClusterRequests(target, runtime);
     const [topic = "", subscription = ""] = command.args;
     let denied: Response | undefined;
@@ -66,7 +65,7 @@ function parser(): Command {
       .description(DESCRIPTION)
       .argument("<topic>", "name of the topic, such as orders or persistent://public/default/orders")
       .argument("<subscription>", "name of the subscription")
-      .option("--cluster <url>", "as --url, but assumes the admin port 8080, or 8443 for TLS")
+      .addOption(new Option("--cluster <url>", "the same as --url").conflicts("url"))
       .option("--json", "print the explanation as JSON")
       .addHelpText(
         "after",

@@ -10,25 +10,27 @@ afterEach(() => void vi.restoreAllMocks());
 /** Runs the gateway until it has printed its banner. Its request to the admin URL goes nowhere. */
 async function bannerOf(...args: string[]): Promise<string> {
   const lines: string[] = [];
-  for (const stream of ["log", "error"] as const)
-    vi.spyOn(console, stream).mockImplementation((line) => void lines.push(line));
-  const runtime = createNodeRuntime();
   const on = vi.spyOn(process, "on");
-  vi.spyOn(runtime.network, "fetch").mockImplementation(async () => {
+  vi.spyOn(console, "error").mockImplementation((line) => void lines.push(line));
+  vi.spyOn(console, "log").mockImplementation((line) => {
+    lines.push(line);
     on.mock.calls.findLast(([event]) => event === "SIGINT")?.[1]();
+  });
+  const runtime = createNodeRuntime();
+  vi.spyOn(runtime.network, "fetch").mockImplementation(async ({ url }) => {
+    lines.push(`Asked ${url}`);
     return Response.json([]);
   });
   await gateway.run([...args, "--port", "0", "--http-port", "0"], runtime, undefined as never);
   return lines.join("\n");
 }
 
-it("names the admin URL of the cluster, and says when it is a guess", async () => {
+it("names the admin URL of the cluster, and guesses none from an unusual port", async () => {
   await using cluster = await startRunningCluster();
   const { serviceUrl, adminUrl } = cluster;
-  expect(await bannerOf("--url", serviceUrl)).toContain("The admin URL http://127.0.0.1:8080 is a guess");
+  await expect(bannerOf("--url", serviceUrl)).rejects.toThrow("Add --admin-url");
   const banner = await bannerOf("--url", serviceUrl, "--admin-url", adminUrl);
   expect(banner).toContain(`The gateway to ${serviceUrl} and ${adminUrl} is running.`);
-  expect(banner).not.toContain("guess");
 });
 
 it.each([
@@ -39,6 +41,11 @@ it.each([
   [["--allow-topics", "chat-partition-0"], "Replace chat-partition-0 with persistent://public/default/chat"],
 ])("does not become public with the topics %j", async (args, message) => {
   await expect(bannerOf("--public", "--url", "pulsar://127.0.0.1:1", ...args)).rejects.toThrow(message);
+});
+
+it("asks no admin API if it is public, and the port of the cluster implies none", async () => {
+  await using cluster = await startRunningCluster();
+  expect(await bannerOf(...PUBLIC, "--allow-anonymous", "--url", cluster.serviceUrl)).not.toMatch(/Asked|admin/);
 });
 
 it("shows an example for a wrong --max-delay", async () => {

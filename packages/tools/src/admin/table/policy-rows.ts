@@ -297,7 +297,7 @@ function rateOfSubscriptionRows(): Rows {
 interface QuotaGrammar {
   /** The name of the subcommand that shows the quotas. */
   readonly get: string;
-  /** Whether a quota without a limit is an error. */
+  /** Whether a quota without any limit is an error. */
   readonly needsLimit: boolean;
   readonly applied?: true;
   readonly common?: { readonly isGlobal: Option<boolean> };
@@ -332,7 +332,9 @@ function quotaRows(subject: Subject, { get, needsLimit, applied, common }: Quota
       { ...quota, backlogQuotaType: type, ...common },
       (at, { bytes, seconds, policy, ...query }) => {
         const isSize = query.backlogQuotaType === "destination_storage";
-        if (needsLimit && (isSize ? bytes : seconds) === undefined) {
+        const [limit, otherLimit] = isSize ? [bytes, seconds] : [seconds, bytes];
+        // A quota ignores the limit of the other type, so that one alone would turn it off.
+        if (limit === undefined && (needsLimit || otherLimit !== undefined)) {
           throw new UsageError(
             `A quota of the type ${query.backlogQuotaType} needs ${isSize ? "--limit" : "--limitTime"}`,
           );

@@ -2,12 +2,12 @@ import { type NamespacePolicy, type PolicyChange, policyChange, type TopicPolicy
 import { flag, type Options, type Values } from "../option.ts";
 import { json } from "../output.ts";
 import type { Resource } from "../resource.ts";
-import { type Context, NAMESPACE, type Row, type Rows, row, type Subject } from "../row.ts";
+import { NAMESPACE, type Row, type Rows, row, type Subject } from "../row.ts";
 
 /** What the subcommand `set-…` of a policy takes, and what it sends. */
 export interface Setter<O extends Options = Options> {
   readonly options: O;
-  bodyOf(values: Values<O>, warn: Context["warn"]): unknown;
+  bodyOf(values: Values<O>): unknown;
 }
 
 export function setter<O extends Options>(options: O, bodyOf: Setter<O>["bodyOf"] = (values) => values): Setter {
@@ -52,9 +52,9 @@ export function policyRows(subject: Subject, policies: Policies, common: Options
     rows[`get-${name}`] = row(`show ${about}`, subject, { ...inherited, ...common }, (at, values) =>
       at.at(path).get(queryOf(values)).then(print),
     );
-    rows[`set-${name}`] = row(`set ${about}`, subject, { ...set.options, ...common }, (at, values, { warn }) => {
+    rows[`set-${name}`] = row(`set ${about}`, subject, { ...set.options, ...common }, (at, values) => {
       const own = Object.fromEntries(Object.keys(set.options).map((key) => [key, values[key]]));
-      return send(at, policyChange(scope, path, set.bodyOf(own, warn)), queryOf(values));
+      return send(at, policyChange(scope, path, set.bodyOf(own)), queryOf(values));
     });
     if (removal === false) continue;
     rows[`remove-${name}`] = row(`remove ${about}`, subject, common, (at, values) =>
