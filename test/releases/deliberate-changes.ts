@@ -19,6 +19,10 @@ export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
     breaks: ["documentation examples docs/guides/nestjs.md runs without a pitfall", "examples/nestjs"],
   },
   {
+    upgradeStep: "If a script runs `tail --subscription` into a pipe or a socket, add `--acknowledge`.",
+    breaks: ["the shell blocks of docs/guides/bad-release.md succeed"],
+  },
+  {
     upgradeStep: "After a rewind, a key that stays with its worker ends with its newest message.",
     // An acknowledgement that meets an unload waits until its message comes again. Two trades have six orders.
     allows({ plan, baseline }) {
