@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { defineTopic } from "../index.ts";
+import { defineTopic } from "../../index.ts";
 import { checkAgainstSetup } from "./setup-rules.ts";
 
 describe("a delay on a topic whose definition has a TTL", () => {
