@@ -9,7 +9,7 @@ module.exports = {
     "testing",
     "compat replication nestjs",
     ".",
-    "admin rxjs opentelemetry avro protobuf",
+    "admin rxjs opentelemetry avro protobuf queue",
     "calls",
     "core",
     "table-view scalable",

@@ -1,4 +1,4 @@
-import { A as Authentication, C as ClientTlsOptions, d as ClientRuntime, R as RetentionPolicies, I as InactiveTopicPolicies, P as PulsarError, g as PulsarErrorCode } from './types-topic-setup.d.js';
+import { A as Authentication, C as ClientTlsOptions, a as ClientRuntime, R as RetentionPolicies, I as InactiveTopicPolicies, P as PulsarError, b as PulsarErrorCode } from './types-topic-setup.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 interface AdminOptions {
     serviceUrl: string;

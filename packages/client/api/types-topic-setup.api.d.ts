@@ -142,5 +142,5 @@ interface InactiveTopicPolicies {
     maxInactiveDurationSeconds: number;
     deleteWhileInactive: boolean;
 }
-export { PulsarError as P, SchemaError as S, TimeoutError as T, AlreadyClosedError as a, ConnectionError as e, InvalidConfigurationError as f, ServerResponseError as i, basicAuthentication as l, tokenAuthentication as t };
-export type { Authentication as A, ClientTlsOptions as C, InactiveTopicPolicies as I, RetentionPolicies as R, ClientCertificate as b, ClientErrorCode as c, ClientRuntime as d, PulsarErrorCode as g, ServerErrorName as h, TopicSetup as j, TopicSetupPolicies as k };
+export { PulsarError as P, SchemaError as S, AlreadyClosedError as c, ConnectionError as f, InvalidConfigurationError as g, ServerResponseError as i, TimeoutError as j, basicAuthentication as l, tokenAuthentication as t };
+export type { Authentication as A, ClientTlsOptions as C, InactiveTopicPolicies as I, RetentionPolicies as R, TopicSetup as T, ClientRuntime as a, PulsarErrorCode as b, ClientCertificate as d, ClientErrorCode as e, ServerErrorName as h, TopicSetupPolicies as k };

@@ -1,4 +1,4 @@
-import type { ClientCore } from "../core/client-core.ts";
+import type { ClientCore, Purpose } from "../core/client-core.ts";
 import type { TopicToRead } from "../producing/options/topic-definition.ts";
 import type { ReaderOptions } from "../reading/reader-options.ts";
 import { openReader, type ReaderUse, type TopicReader } from "../reading/topic-reader.ts";
@@ -21,11 +21,12 @@ export function addReader<T>(
   core: ClientCore,
   options: ReaderOptions<T, TopicToRead<T>>,
   use: ReaderUse,
+  purpose?: Purpose,
 ): Promise<TopicReader> {
   return core.call(async () => {
     const owner = { segments: SEGMENT_SUPPORT, onListening: core.onListening, onClosed: core.remove };
     const reader = await core.whileOpen(openReader(core.context, options, owner, use));
-    core.add(reader.consumer);
+    core.add(reader.consumer, purpose);
     return reader;
   });
 }

@@ -116,7 +116,7 @@ describe("subscribing", () => {
     ["ackTimeoutMs", { ackTimeoutMs: 999 }],
     ["receiverQueueSize", { receiverQueueSize: -1 }],
     ["keySharedPolicy", { keySharedPolicy: { mode: "AutoSplit" as const } }],
-    ["deadLetterPolicy.maxRedeliverCount", { type: "Shared" as const, deadLetterPolicy: { maxRedeliverCount: 0 } }],
+    ["deadLetterPolicy.maxRedeliverCount", { type: "Shared" as const, deadLetterPolicy: { maxRedeliverCount: -1 } }],
     ["batchReceivePolicy", { batchReceivePolicy: { timeoutMs: 0 } }],
     ["messageListener", { messageListener: 5 as never }],
   ])("rejects an invalid option and names it: %s", async (name, options) => {

@@ -68,7 +68,7 @@ export class RouteConsumer {
     for (const { controller } of this.#calls) controller?.abort(new AlreadyClosedError("the server is closed"));
   }
 
-  #handleDetachable(message: Message<unknown>, { attempt, signal }: HandlerContext): Promise<void> {
+  #handleDetachable(message: Message<unknown>, { attempt, isLastAttempt, signal }: HandlerContext): Promise<void> {
     return new Promise((resolve, reject) => {
       const controller = new AbortController();
       const abort = (): void => controller.abort(signal.reason);
@@ -81,7 +81,7 @@ export class RouteConsumer {
         resolve();
       };
       const handled = this.#dispatcher
-        .handle(message, { attempt, signal: controller.signal })
+        .handle(message, { attempt, isLastAttempt, signal: controller.signal })
         .then(resolve, (error: unknown) => onFailed(error));
       this.#track(handled, { detach, controller });
       if (this.#isLeaving) detach();

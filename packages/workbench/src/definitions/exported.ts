@@ -7,7 +7,8 @@ export interface Exported {
 }
 
 /**
- * Returns the definitions in the exports of a module, or in a list. It includes the topics that only a subscription names.
+ * Returns the definitions in the exports of a module, or in a list. It includes the topics that only a subscription names,
+ * and the parts of a queue.
  * The process of a user's module gets only the text of this function, so it cannot use imports or other values of this file.
  */
 export function definitionsIn(exported: unknown): Exported {
@@ -22,6 +23,8 @@ export function definitionsIn(exported: unknown): Exported {
     const name = path.join(".").replace(/^default\./, "") || "default";
     if (kind === "TopicDefinition") topics.set(value as TopicDefinition, name);
     if (kind === "SubscriptionDefinition") subscriptions.set(value as SubscriptionDefinition, name);
+    const queue = kind === "TopicDefinition" ? Reflect.get(value, Symbol.for("pulsewire.queue")) : undefined;
+    for (const part of queue?.parts() ?? []) if (!paths.has(part)) paths.set(part, path);
     if (kind === "TopicDefinition" || "~standard" in value) continue;
     const members = value instanceof Map ? Object.fromEntries(value) : value instanceof Set ? [...value] : value;
     const tag: unknown = Object.getOwnPropertyDescriptor(value, Symbol.toStringTag)?.value;

@@ -16,7 +16,7 @@ export interface CloseOptions {
    * Maximum time in ms to wait for running work. Afterwards, closes anyway, and the broker delivers the unfinished messages
    * again. A drain then resolves with `drained: false`, at most half a second later. Without `drain`, a client still waits
    * for the sends of its connected producers. A fraction is rounded up, and a negative time means now. Default: the
-   * client's `operationTimeoutMs`.
+   * client's `operationTimeoutMs`. A drain waits longer while the jobs of a queue are within their `handlerTimeoutMs`.
    */
   timeoutMs?: number;
 }
@@ -37,6 +37,7 @@ export interface CloseResult {
 export function resolveCloseOptions(
   given: CloseOptions | undefined,
   operationTimeoutMs: number,
+  consumers: readonly { readonly handlers: { drainMs?(): number } | undefined }[] = [],
 ): Required<CloseOptions> {
   const options = isStrayArgument(given, "drain") ? {} : (given as CloseOptions);
   const unknown = Object.keys(options).find((name) => !Object.hasOwn(OPTIONS, name));
@@ -44,8 +45,7 @@ export function resolveCloseOptions(
     const fix = suggestion(unknown, OPTIONS) || `; ${USAGE}`;
     throw new InvalidConfigurationError(`close has no option ${JSON.stringify(unknown)}${fix}`);
   }
-  return {
-    drain: trueOrFalse("drain", options.drain, false),
-    timeoutMs: delay("timeoutMs", options.timeoutMs, operationTimeoutMs),
-  };
+  const drain = trueOrFalse("drain", options.drain, false);
+  const neededMs = consumers.map(({ handlers }) => (drain && handlers?.drainMs?.()) || 0);
+  return { drain, timeoutMs: delay("timeoutMs", options.timeoutMs, Math.max(operationTimeoutMs, ...neededMs)) };
 }

@@ -7,7 +7,7 @@
  * @typeParam Topic - how the policy gives its topics: by name, or also as results of `defineTopic`
  */
 export interface DeadLetterPolicy<Topic = string> {
-  /** Number of redeliveries or retries before a message moves to the dead-letter topic. At least 1. */
+  /** Number of redeliveries or retries before a message moves to the dead-letter topic. With 0, the first failure moves it. */
   maxRedeliverCount: number;
   /** The dead-letter topic. Of a definition, only the name counts. Default `<topic>-<subscription>-DLQ`. */
   deadLetterTopic?: Topic;

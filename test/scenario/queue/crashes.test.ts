@@ -1,0 +1,143 @@
+import { describe, expect, it } from "vitest";
+import { MARKS, names, startQueue } from "./queue-fixture.ts";
+
+describe("the marks of a queue's calls", () => {
+  it("are stored before a call, and removed after it", async () => {
+    const { t, work, send, marks, pass } = await startQueue();
+    const { calls, finish } = await work({ concurrency: 3 });
+    const receipts = t.cluster.faults.holdReceipt({ topic: MARKS, count: 2 });
+    await send("long0", "long1");
+    expect([calls, receipts.held]).toEqual([[], 2]);
+    receipts.release();
+    await pass();
+    expect([calls, (await marks()).length]).toEqual([["long0", "long1"], 2]);
+    await finish("long0");
+    await finish("long1", new Error("no"));
+    expect(await marks()).toEqual([]);
+  });
+
+  it("hold a job back for at most a second", async () => {
+    const { t, work, send, pass } = await startQueue();
+    const { calls } = await work();
+    using _ = t.cluster.faults.holdReceipt({ topic: MARKS });
+    await send("a");
+    await pass(1100);
+    expect(calls).toEqual(["a"]);
+  });
+
+  it("do not grow with the rate of jobs, and return in an idle worker", async () => {
+    const { work, send, read, pass, marks } = await startQueue();
+    await work({ concurrency: 2 });
+    await send(...names("quick", 200));
+    expect(await read(MARKS)).toHaveLength(20);
+    await pass(10_000);
+    await send("long0", "long1");
+    expect(await marks()).toHaveLength(1);
+  });
+
+  it("cover a redelivered job in a busy worker", async () => {
+    const { work, send, marks, pass } = await startQueue();
+    const lost = await work();
+    await send("long");
+    const busy = await work();
+    await send(...names("quick", 30));
+    await Promise.all([lost.client.close({ timeoutMs: 0 }), pass(600)]);
+    expect([busy.calls.at(-1), (await marks()).length]).toEqual(["long", 1]);
+  });
+
+  it.each(["an unload", "a cut connection", "a drain", "a close"])("are withdrawn at %s", async (what) => {
+    const { t, work, send, marks, pass } = await startQueue();
+    const { client } = await work({ concurrency: 2 });
+    await send("long0", "long1");
+    if (what === "an unload") await t.admin.topics.unload("jobs");
+    else if (what === "a cut connection") t.cluster.faults.broker(0).disconnectClients();
+    else void client.close({ drain: what === "a drain" });
+    await pass(3000);
+    expect(await marks()).toEqual([]);
+  });
+
+  it("are withdrawn for a job that returns before its call", async () => {
+    const { t, work, send, marks, pass } = await startQueue();
+    const { worker, calls } = await work();
+    const receipts = t.cluster.faults.holdReceipt({ topic: MARKS });
+    await send("a");
+    worker.pause();
+    await pass();
+    receipts.release();
+    await pass();
+    expect([calls, await marks(), (await work()).calls]).toEqual([[], [], ["a"]]);
+  });
+});
+
+describe("a job that has crashed workers", () => {
+  it("runs as usual after one crash, and its end removes that mark", async () => {
+    const { work, send, mark, marks } = await startQueue();
+    for (const id of await send(...names("long", 3))) await mark(id, "a");
+    const { calls, finish } = await work({ concurrency: 3 });
+    expect([calls, (await marks()).length]).toEqual([names("long", 3), 6]);
+    await finish("long1");
+    expect(await marks()).toHaveLength(4);
+  });
+
+  it.each(["ab", "abc"])("runs alone after the crashes of %s", async (crashed) => {
+    const { work, send, mark, marks, pass, held } = await startQueue();
+    const [, suspect] = await send("longBefore", "longSuspect", "after0", "after1");
+    await mark(suspect, crashed);
+    const { calls, finish } = await work({ concurrency: 4 });
+    await pass(5000);
+    expect([calls, await held()]).toEqual([["longBefore"], [2]]);
+    await finish("longBefore");
+    await pass(5000);
+    expect([calls, await held()]).toEqual([["longBefore", "longSuspect"], [1]]);
+    expect(await marks()).toHaveLength(crashed.length + 1);
+    await finish("longSuspect");
+    await pass(200);
+    expect([calls.slice(2).toSorted(), await marks()]).toEqual([["after0", "after1"], []]);
+  });
+
+  it("becomes a dead letter after four, whatever its attempts are", async () => {
+    const { work, send, mark, marks, pass, dead } = await startQueue({ attempts: 20 });
+    const [bomb] = await send("bomb", "good");
+    await mark(bomb, "abcd");
+    const { calls } = await work();
+    await pass(3000);
+    const [letter, ...others] = await dead();
+    expect([calls, letter.text(), others, await marks()]).toEqual([["good"], "bomb", [], []]);
+    expect(letter.properties.DEAD_LETTER_MESSAGE).toBe("its worker crashed in 4 calls");
+  });
+
+  it("starts as soon as workers that live withdraw their marks", async () => {
+    const { work, send, mark, pass } = await startQueue();
+    const [id] = await send("a");
+    await mark(id, "abcd");
+    const { calls } = await work();
+    await pass(1000);
+    await mark(id, "abc", null);
+    expect(calls).toEqual(["a"]);
+  });
+});
+
+describe("a worker without the topic of the marks", () => {
+  it("works, says so, does not create it, and uses it once it exists", async () => {
+    const { t, work, send, pass, marks } = await startQueue();
+    await t.admin.topics.delete(MARKS);
+    const { client, calls } = await work();
+    await send("a");
+    const stall = { kind: "crashCount", topic: `persistent://public/default/${MARKS}`, subscription: "workers" };
+    expect([calls, client.health()]).toMatchObject([["a"], { ready: true, stalls: [stall] }]);
+    expect((await t.admin.topics.list("public/default")).join()).not.toContain(MARKS);
+    await t.admin.topics.create(MARKS);
+    await pass(70_000);
+    await send("long");
+    expect([client.health().stalls, (await marks()).length]).toEqual([undefined, 1]);
+  });
+
+  it("goes on if the topic refuses a mark", async () => {
+    const { t, work, send, pass } = await startQueue();
+    const { client, calls } = await work();
+    await t.admin.topics.terminate(MARKS);
+    await send("a", "b");
+    await pass(2100);
+    expect([calls, client.health().stalls?.map(({ kind }) => kind)]).toEqual([["a", "b"], ["crashCount"]]);
+  });
+});
