@@ -135,6 +135,16 @@ describe("without a type", () => {
     expect(await s.after(1000)).toMatch(/^late soon( past)?$/);
   });
 
+  it.each([0, 3 * DELAY_MS])("a stored id covers all but the delayed messages after %i ms", async (ms) => {
+    await using s = await start();
+    const last = await s.client.send(topic, "last");
+    await s.after(ms);
+    await s.consumer.acknowledgeCumulative(last);
+    await s.consumer.close();
+    void (await s.subscribe({ type: "Exclusive" })).run(s.handle);
+    expect(await s.after(1000)).toBe("late soon past");
+  });
+
   it("a later cumulative acknowledgement covers the delayed messages that were received before it", async () => {
     await using s = await start();
     await s.consumer.batchReceive({ maxNumMessages: 2 });

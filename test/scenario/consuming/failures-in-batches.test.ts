@@ -45,3 +45,16 @@ it.each(["Shared", "Key_Shared"])(
     expect([slow.messageId.batchIndex, again.value.amount, await backlog()]).toEqual([2, 1, 0]);
   },
 );
+
+it("a retry does not wait for a message of its batch while the application waits for the retry", async () => {
+  const { t, client, place, done } = await startService();
+  const consumer = await client.subscribe({ ...BILLING, type: "Shared" });
+  await place("aaa");
+  const [first, failed] = await consumer.batchReceive({ maxNumMessages: 3 });
+  const transaction = await client.newTransaction();
+  await consumer.acknowledge(first, { transaction });
+  await done(transaction.commit());
+  consumer.negativeAcknowledge(failed);
+  const [again] = await Promise.all([consumer.receive(1500), t.time.advance(2000)]);
+  expect(again.value.amount).toBe(1);
+});

@@ -233,7 +233,7 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
    * consumer has several topics or partitions.
    */
   getLastMessageId(): Promise<MessageId>;
-  /** Resolves with true if the topic has a message that has not been received yet. */
+  /** Resolves with true if the topic has a message that has not been received yet. That can be a delayed one that is not due. */
   hasMessageAvailable(): Promise<boolean>;
 
   /**
