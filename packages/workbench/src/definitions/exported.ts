@@ -24,7 +24,7 @@ export function definitionsIn(exported: unknown): Exported {
     if (kind === "TopicDefinition") topics.set(value as TopicDefinition, name);
     if (kind === "SubscriptionDefinition") subscriptions.set(value as SubscriptionDefinition, name);
     const queue = kind === "TopicDefinition" ? Reflect.get(value, Symbol.for("pulsewire.queue")) : undefined;
-    for (const part of queue?.parts() ?? []) if (!paths.has(part)) paths.set(part, path);
+    for (const [key, part] of Object.entries(queue?.parts() ?? {})) paths.set(part, [...path, key]);
     if (kind === "TopicDefinition" || "~standard" in value) continue;
     const members = value instanceof Map ? Object.fromEntries(value) : value instanceof Set ? [...value] : value;
     const tag: unknown = Object.getOwnPropertyDescriptor(value, Symbol.toStringTag)?.value;

@@ -39,7 +39,7 @@ export function useModules(): (namespace: string, code: string, file?: string) =
     const name = file?.split("/")[0];
     mkdirSync(dirname(path), { recursive: true });
     if (name !== undefined) writeFileSync(join(folder, namespace, name, "package.json"), JSON.stringify({ name }));
-    const names = "defineSubscription, defineTopic, int32Schema, jsonSchema, stringSchema, z";
+    const names = "defineQueue, defineSubscription, defineTopic, int32Schema, jsonSchema, stringSchema, z";
     const kit = pathToFileURL(join(folder, "kit.mjs"));
     writeFileSync(path, `import { ${names} } from "${kit}";\nconst NS = "${namespace}";\n${code}`);
     return path;

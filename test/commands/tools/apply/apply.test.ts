@@ -1,5 +1,5 @@
 // What the command says and returns. `test/oracles/apply.test.ts` checks what it does to generated clusters.
-import { defineSubscription, defineTopic, int32Schema, jsonSchema, stringSchema } from "@pulsewire/client";
+import { defineQueue, defineSubscription, defineTopic, int32Schema, jsonSchema, stringSchema } from "@pulsewire/client";
 import { expect, it, vi } from "vitest";
 import { z } from "zod";
 import { useHostedModules } from "../../../oracles/hosted-modules.ts";
@@ -306,4 +306,19 @@ test("checks a consumer's own schema and backoff against what the plan sets up",
   expect(await causes(backoff(9000))).toEqual(["ttl s"]);
   expect(await causes({ schema: schemaOf({ more: z.string() }) })).toEqual(["subscription s"]);
   expect(await causes({ schema: int32Schema() })).toEqual(["subscription s"]);
+});
+
+test("sets up a queue, and leaves its workers to the package that defines it", async ({ apply, admin, command }) => {
+  const jobs = defineQueue("jobs", { schema: stringSchema() });
+  const theirs = host("library", { jobs, mails: defineQueue("mails") });
+  const audit = [subscribed(jobs, "audit")];
+  expect(await apply(audit)).toMatchObject({ code: 1 });
+  await command(["apply", theirs]);
+  for (const name of ["jobs", "mails"])
+    expect(await admin.topics.getPolicy(`${name}-workers-STARTS`, "compactionThreshold")).toBe(100_000);
+  await admin.subscriptions.delete("jobs", "workers");
+  const { steps } = JSON.parse((await apply(audit, ["--dry-run", "--json"])).stdout);
+  expect(steps.map(({ action, subscription }) => [action, subscription?.name])).toEqual([
+    ["create-subscription", "audit"],
+  ]);
 });
