@@ -88,6 +88,8 @@ export {
 export type {
   AckObserver,
   ClientRuntime,
+  ContextStore,
+  ObservedConsumer,
   ObservedPlace,
   Page,
   ServerRuntime,

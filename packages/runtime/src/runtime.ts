@@ -50,6 +50,22 @@ export interface AckObserver {
   markForgotten(messages: UnsettledMessage[]): UnsettledMessage[];
 }
 
+/** A consumer or reader, as a test cluster sees it. */
+export interface ObservedConsumer {
+  /**
+   * Returns an object for each piece of work that the application's code is doing, which stays the same until that work
+   * ends. With `withOperators`, work in RxJS operators counts too.
+   */
+  listCalls(withOperators?: boolean): readonly object[];
+  listUnsettled(): UnsettledMessage[];
+}
+
+/** A value that follows asynchronous calls, as that of `AsyncLocalStorage` does. */
+export interface ContextStore<T> {
+  enterWith(value: T): void;
+  getStore(): T | undefined;
+}
+
 /** The platform functions that a client needs. A test cluster provides them in its `clientOptions`. */
 export interface ClientRuntime {
   /** @internal Provides the time, timers and tickers. */
@@ -77,12 +93,21 @@ export interface ClientRuntime {
    */
   captureContext?(): (run: () => void) => void;
   /**
-   * Observes the application's code. The client passes a function for each consumer, which returns whether the code is
-   * processing a message. With `withOperators`, work in RxJS operators counts too. Calling the result ends the
+   * Observes the application's code in some consumers, which can change meanwhile. Calling the result ends the
    * observation. Only test clusters have this method.
    * @internal
    */
-  observeWork?(isBusy: (withOperators?: boolean) => boolean): () => void;
+  observeWork?(consumers: Iterable<ObservedConsumer>): () => void;
+  /**
+   * @internal Called with the attempts of a handler's call, just before it begins, and in its async context. Only test
+   * clusters have this method.
+   */
+  observeCall?(attempts: readonly object[]): void;
+  /**
+   * @internal Returns the runtime for the client's own work, so that a test cluster can tell the client's timers from those
+   * of the application. Only test clusters have this method.
+   */
+  forClient?(): ClientRuntime;
   /**
    * Observes the messages that the application has. The client passes a function for each consumer, which lists them.
    * Calling the result ends the observation. Only test clusters have this method.
@@ -103,9 +128,7 @@ export interface ClientRuntime {
    * @internal The open consumers and readers, for a test cluster behind msw. Such a cluster meets a client only when it
    * connects, and then replaces the methods of `clock`. So a runtime with this set must have a clock object of its own.
    */
-  readonly consumers?:
-    | Set<{ readonly handlers: { isBusy(withOperators?: boolean): boolean }; listUnsettled(): UnsettledMessage[] }>
-    | undefined;
+  readonly consumers?: Set<ObservedConsumer> | undefined;
   /** @internal Returns the observer of a new client. Only `explore` has this method. */
   observeCalls?(client: object): ClientObserver;
   /**
@@ -133,6 +156,8 @@ export interface ServerRuntime extends ClientRuntime {
   readonly disk?: Disk;
   /** Returns the CPU time that the process has used, in ms. Undefined if the platform does not measure it. */
   readonly cpuTimeMs?: (() => number) | undefined;
+  /** @internal Creates a store for a value of the async context. Undefined in a browser. */
+  createContextStore?<T>(): ContextStore<T>;
   /** Opens a temporary file for data that does not fit in memory. Undefined in a browser. */
   openScratchFile?(): Promise<ScratchFile>;
   /**

@@ -4,6 +4,7 @@ import { b as TestCluster } from './types-start-test-cluster.d.js';
 export { a as TestClusterOptions, s as startTestCluster } from './types-start-test-cluster.d.js';
 import '@pulsewire/client/admin';
 import './types-cluster.d.js';
+import './types-movable-clock.d.js';
 interface PulsarHandlersOptions {
     webSocketUrl?: string | undefined;
     adminUrl?: string | undefined;

@@ -1,4 +1,5 @@
 import { C as ClusterOptions, a as Cluster } from './types-cluster.d.js';
+import { A as AdvanceOptions } from './types-movable-clock.d.js';
 interface LinkOptions {
     latencyMs?: number | undefined;
     loss?: number | undefined;
@@ -17,7 +18,7 @@ interface RegionsOptions extends Omit<ClusterOptions, OwnOption> {
 }
 interface RegionsTime {
     now(): number;
-    advance(ms: number): Promise<void>;
+    advance(ms: number, options?: AdvanceOptions): Promise<void>;
 }
 interface Clusters extends AsyncDisposable {
     readonly regions: readonly string[];

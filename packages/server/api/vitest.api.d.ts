@@ -5,6 +5,7 @@ export { s as startTestCluster } from './types-start-test-cluster.d.js';
 import './types-cluster.d.js';
 import '@pulsewire/client';
 import '@pulsewire/client/admin';
+import './types-movable-clock.d.js';
 interface PulsarFixtures {
     pulsarOptions: TestClusterOptions;
     failOnPitfalls: FailOnPitfalls;

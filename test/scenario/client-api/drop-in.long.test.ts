@@ -186,7 +186,7 @@ describe("listeners", () => {
     await second.close();
     await client.subscribe({ topic: "t", subscription: "other", listener });
     await producer.send({ data });
-    await t.time.advance(200_000);
+    await t.time.advance(200_000, { timeoutMs: 0 });
     expect(overlaps).toEqual([1, 1]);
   });
 
@@ -205,7 +205,7 @@ describe("listeners", () => {
     };
     for (const subscription of ["a", "b", "c"]) await client.subscribe({ topic: "t", subscription, listener });
     await producer.send({ data });
-    await t.time.advance(200_000);
+    await t.time.advance(200_000, { timeoutMs: 0 });
     expect([overlaps.length, Math.max(...overlaps)]).toEqual([3, expected]);
   });
 
@@ -221,7 +221,7 @@ describe("listeners", () => {
     await producer.send({ data });
     await t.time.advance(100);
     await (await client.createProducer({ topic: "other", batchingEnabled: false })).send({ data });
-    await t.time.advance(100_000);
+    await t.time.advance(100_000, { timeoutMs: 0 });
     expect(results).toEqual([null]);
   });
 

@@ -11,7 +11,7 @@ async function start(options = {}) {
   const subscription = { topic: "t", subscription: "s", initialPosition: "Earliest", type: "Shared" };
   const consumer = await logged.client.subscribe({ ...subscription, ...options });
   const backlog = async () => {
-    await logged.t.time.advance(500);
+    await logged.t.time.advance(500, { timeoutMs: 0 });
     return (await logged.t.admin.topics.stats("t")).subscriptions.s.msgBacklog;
   };
   return { ...logged, consumer, backlog };
@@ -30,7 +30,7 @@ describe.each([
     await using s = await start();
     const work = new Subject();
     void run(s.consumer, work);
-    await s.t.time.advance(500);
+    await s.t.time.advance(500, { timeoutMs: 0 });
     expect(work.observed).toBe(true);
     work.next(1);
     expect(s.consumer.stats().acknowledged).toBe(0);
@@ -54,7 +54,7 @@ describe.each([
     await using s = await start();
     let ended = 0;
     void run(s.consumer, new Observable(() => () => ended++), { handlerTimeoutMs: 1000 });
-    await s.t.time.advance(3000);
+    await s.t.time.advance(3000, { timeoutMs: 0 });
     expect([ended, await s.backlog()]).toEqual([1, 1]);
   });
 });

@@ -103,7 +103,7 @@ describe("runBatches", () => {
     };
     void consumer.runBatches(handle, { maxMessages: 2, concurrency: 3 });
     await second.promise;
-    await t.time.advance(1000);
+    await t.time.advance(1000, { timeoutMs: 0 });
     expect(seen).toEqual([
       [0, 1],
       [3, 4],
@@ -123,9 +123,9 @@ describe("runBatches", () => {
       (messages, { signal }) => signals.push(signal) && amounts(messages).includes(1) && new Promise(() => undefined),
       { handlerTimeoutMs: 1000, onError: (error, { value }) => void failed.push(String(error), value.amount) },
     );
-    await t.time.advance(60_000);
+    await t.time.advance(60_000, { timeoutMs: 0 });
     expect(signals).toHaveLength(1);
-    await t.time.advance(5000);
+    await t.time.advance(5000, { timeoutMs: 0 });
     expect(signals.map(({ aborted }) => aborted)).toEqual([true, false, true]);
     expect(failed).toEqual([expect.stringContaining("within 1000 ms"), 1]);
   });
@@ -143,7 +143,7 @@ describe("runBatches", () => {
         for (const message of messages) fail(message, signal.reason);
       };
       void consumer.runBatches(handle, { ...limit, onError: (_, { value }) => void failed.push(value.amount) });
-      await t.time.advance(10_000);
+      await t.time.advance(10_000, { timeoutMs: 0 });
       expect(failed).toEqual([1]);
     },
   );

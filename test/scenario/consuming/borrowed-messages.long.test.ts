@@ -307,7 +307,7 @@ it.each([
   });
   void (await subscribe({ type: "Key_Shared" })).run(({ key }) => (key === "bad" ? fail() : slow), { concurrency: 2 });
   await send(range(100).map((n) => ({ key: n === 0 ? "bad" : "slow", data: new Uint8Array(16 * KIB) })));
-  await t.time.advance(8000);
+  await t.time.advance(8000, { timeoutMs: 0 });
   const { stalls } = client.health();
   release();
   expect(stalls).toBeUndefined();

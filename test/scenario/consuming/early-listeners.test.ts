@@ -20,7 +20,7 @@ async function start(kind: "consumer" | "reader") {
       ? client.subscribe({ topic: "jobs", subscription: "s", initialPosition: "Earliest", messageListener: listener })
       : client.createReader({ topic: "jobs", startMessageId: MessageId.earliest, readerListener: (m) => listener(m) });
   const refusal = opening.catch(({ code }) => code);
-  await t.time.advance(1000);
+  await t.time.advance(1000, { timeoutMs: 0 });
   expect(started).toEqual(["a"]);
   return { t, client, work, started, refusal };
 }
@@ -33,10 +33,10 @@ it.each(["consumer", "reader"] as const)(
     void client.close({ drain: true }).then((closed) => {
       result = closed;
     });
-    await t.time.advance(2000);
+    await t.time.advance(2000, { timeoutMs: 0 });
     expect(result).toBeUndefined();
     work.resolve();
-    await t.time.advance(2000);
+    await t.time.advance(2000, { timeoutMs: 0 });
     expect([result, started, await refusal]).toEqual([{ drained: true }, ["a"], "AlreadyClosed"]);
     const { subscriptions } = await t.admin.topics.stats("jobs-partition-0");
     expect(subscriptions.s?.msgBacklog).toBe(kind === "consumer" ? 1 : undefined);
@@ -46,6 +46,6 @@ it.each(["consumer", "reader"] as const)(
 it("a drain is incomplete if such a listener outlasts it", async () => {
   const { t, client } = await start("consumer");
   const closing = client.close({ drain: true, timeoutMs: 2000 });
-  await t.time.advance(5000);
+  await t.time.advance(5000, { timeoutMs: 0 });
   expect(await closing).toEqual({ drained: false });
 });

@@ -184,7 +184,7 @@ it("keeps the messages that wait for their key on a non-durable subscription", a
   for (const text of ["a1", "a2", "b1"]) await t.client.send(topic, text, { key: text[0] });
   await expect.poll(() => seen.size).toBe(2);
   await t.admin.topics.unload(topic);
-  await t.time.advance(1000);
+  await t.time.advance(1000, { timeoutMs: 0 });
   release();
   await expect.poll(() => [...seen]).toEqual(["a1", "b1", "a2"]);
 });

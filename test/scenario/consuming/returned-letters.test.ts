@@ -151,7 +151,7 @@ describe("the retry topic of a consumer without retryEnable", () => {
         if (message.text() === "slow") await slow.promise;
         done.push(`${message.text()} by ${consumerName}`);
       });
-      await s.t.time.advance(1000);
+      await s.t.time.advance(1000, { timeoutMs: 0 });
       return consumer;
     };
     const readers = async () => (await s.stats()).consumers.map(({ consumerName }) => consumerName);
@@ -160,10 +160,10 @@ describe("the retry topic of a consumer without retryEnable", () => {
     expect(await readers()).toEqual(["b"]);
     await s.giveBack("slow");
     await s.giveBack("queued");
-    await s.t.time.advance(1000);
+    await s.t.time.advance(1000, { timeoutMs: 0 });
     const first = await work("a");
     slow.resolve();
-    await s.t.time.advance(1000);
+    await s.t.time.advance(1000, { timeoutMs: 0 });
     // As after any takeover, the new consumer can get the message in progress too.
     expect([done.filter((text) => text !== "slow by a"), await readers()]).toEqual([
       ["slow by b", "queued by a"],

@@ -44,10 +44,10 @@ async function start(way, options = {}, slow = "a3", quietMs = 0) {
   });
   const send = async (texts) => {
     await Promise.all(texts.split(" ").map((text) => client.send("jobs", text, { key: text[0] })));
-    await t.time.advance(2000);
+    await t.time.advance(2000, { timeoutMs: 0 });
   };
   await send("a1 b1 a2 b2");
-  await t.time.advance(quietMs);
+  await t.time.advance(quietMs, { timeoutMs: 0 });
   await send(slow);
   return {
     ...logged,
@@ -57,11 +57,11 @@ async function start(way, options = {}, slow = "a3", quietMs = 0) {
     rewind: () => t.admin.subscriptions.resetCursor(consumer.topics[0], "s", "earliest"),
     /** Ends the slow call after a time, and returns what has been written for each key, and the backlog. */
     async finish(afterMs, error) {
-      await t.time.advance(afterMs);
+      await t.time.advance(afterMs, { timeoutMs: 0 });
       isSlow = false;
       if (error === undefined) call.resolve();
       else call.reject(error);
-      await t.time.advance(5000);
+      await t.time.advance(5000, { timeoutMs: 0 });
       const ofKey = (key) => written.filter((text) => text[0] === key).join(" ");
       return [ofKey("a"), ofKey("b"), (await t.admin.topics.stats(consumer.topics[0])).subscriptions.s.msgBacklog];
     },
@@ -112,14 +112,14 @@ describe("a call that outlives a rewind", () => {
   it.each([0, 2000])("is repeated if an unload follows, %i ms later", async (afterMs) => {
     await using s = await start("run");
     await s.rewind();
-    await s.t.time.advance(afterMs);
+    await s.t.time.advance(afterMs, { timeoutMs: 0 });
     await s.t.admin.topics.unload("jobs");
     expect(await s.finish(0)).toEqual(["a1 a2 a3 a1 a2 a3", "b1 b2 b1 b2", 0]);
   });
 
   it.each(["run", "a run that acknowledges ids"])("of %s is repeated after its own consumer's seek", async (way) => {
     await using s = await start(way);
-    await Promise.all([s.consumer.seek(MessageId.earliest), s.t.time.advance(1000)]);
+    await Promise.all([s.consumer.seek(MessageId.earliest), s.t.time.advance(1000, { timeoutMs: 0 })]);
     expect(await s.finish(0)).toEqual(["a1 a2 a3 a1 a2 a3", "b1 b2 b1 b2", 0]);
   });
 });
@@ -160,8 +160,8 @@ it("repeats no running call after an unload because an earlier acknowledgement o
 
 it("acknowledges a call that outlives a takeover, so that its drain is complete", async () => {
   await using s = await start("run", { type: "Failover" });
-  const [next] = await Promise.all([s.subscribe({ consumerName: "a" }), s.t.time.advance(100)]);
-  await s.t.time.advance(1000);
+  const [next] = await Promise.all([s.subscribe({ consumerName: "a" }), s.t.time.advance(100, { timeoutMs: 0 })]);
+  await s.t.time.advance(1000, { timeoutMs: 0 });
   expect([s.consumer.isActive, next.isActive]).toEqual([false, true]);
   const closed = s.consumer.close({ drain: true });
   expect([await s.finish(0), await closed]).toEqual([["a1 a2 a3", "b1 b2", 0], { drained: true }]);
@@ -175,6 +175,6 @@ it.each([
   if (isPaused) s.consumer.pause({ handlers: false });
   await s.t.admin.topics.unload("jobs");
   await s.finish(0);
-  const [result] = await Promise.all([s.consumer.close({ drain: true }), s.t.time.advance(1000)]);
+  const [result] = await Promise.all([s.consumer.close({ drain: true }), s.t.time.advance(1000, { timeoutMs: 0 })]);
   expect([result, (await s.finish(0))[2]]).toEqual([{ drained }, drained ? 0 : 1]);
 });

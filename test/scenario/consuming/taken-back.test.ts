@@ -51,13 +51,13 @@ describe("a handler's transaction", () => {
         { transaction: true, maxMessages: 2 },
       );
     void run(s.consumer);
-    await s.t.time.advance(2000);
+    await s.t.time.advance(2000, { timeoutMs: 0 });
     const next = await LOSSES[loss](s);
-    await s.t.time.advance(2000);
+    await s.t.time.advance(2000, { timeoutMs: 0 });
     first.resolve();
-    await s.t.time.advance(2000);
+    await s.t.time.advance(2000, { timeoutMs: 0 });
     if (next !== undefined) void run(next);
-    await s.t.time.advance(2000);
+    await s.t.time.advance(2000, { timeoutMs: 0 });
     expect([attempts, await s.results(), await s.backlog()]).toEqual([["1,1", "1,1"], ["1 of 2", "2 of 2"], 0]);
   });
 
@@ -120,14 +120,14 @@ describe("the application's own transaction", () => {
     const acknowledged = outcome(s.consumer.acknowledge(message, { transaction }));
     const other = s.t.createClient();
     const next = await other.subscribe({ topic: "jobs", subscription: "s", type: "Failover", consumerName: "a" });
-    await s.t.time.advance(100);
+    await s.t.time.advance(100, { timeoutMs: 0 });
     held[Symbol.dispose]();
     expect([await acknowledged, await outcome(transaction.commit())]).toEqual([
       "TransactionConflict",
       "TransactionHasFailedOperation",
     ]);
     await next.close();
-    await s.t.time.advance(100);
+    await s.t.time.advance(100, { timeoutMs: 0 });
     expect((await s.consumer.receive()).text()).toBe("1");
   });
 });
@@ -143,10 +143,10 @@ it("a message that keeps having conflicts after an unload still becomes a dead l
     await using two = await s.client.newTransaction({ timeoutMs: 5000 });
     for (const transaction of [one, two]) await s.consumer.acknowledge(message, { transaction });
   });
-  await s.t.time.advance(100);
+  await s.t.time.advance(100, { timeoutMs: 0 });
   await s.t.admin.topics.unload("jobs");
-  await s.t.time.advance(1000);
+  await s.t.time.advance(1000, { timeoutMs: 0 });
   held[Symbol.dispose]();
-  await s.t.time.advance(60_000);
+  await s.t.time.advance(60_000, { timeoutMs: 0 });
   expect((await s.t.messages("jobs-s-DLQ")).map((letter) => letter.text())).toEqual(["poison"]);
 });

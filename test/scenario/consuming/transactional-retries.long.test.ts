@@ -28,9 +28,9 @@ describe.each([
   it("gives one result if the acknowledgement of a failed message is lost", async () => {
     const { t, results } = await start(way, type, 1);
     t.cluster.faults.commands.drop("ACK", { count: 1 });
-    await Promise.all([t.client.send("jobs", "0"), t.time.advance(5000)]);
+    await Promise.all([t.client.send("jobs", "0"), t.time.advance(5000, { timeoutMs: 0 })]);
     await t.admin.topics.unload("jobs");
-    await t.time.advance(120_000);
+    await t.time.advance(120_000, { timeoutMs: 0 });
     expect(results).toEqual(["0"]);
   });
 

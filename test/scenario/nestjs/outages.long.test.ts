@@ -23,7 +23,7 @@ class Database {
 }
 
 async function pass({ t }: Scene, seconds: number): Promise<void> {
-  for (let i = 0; i < seconds; i++) await t.time.advance(1000);
+  for (let i = 0; i < seconds; i++) await t.time.advance(1000, { timeoutMs: 0 });
 }
 
 /** Sends an event, and ends the outage after its attempts would have run out. */

@@ -20,10 +20,10 @@ it.each([
     await Promise.all([t.admin.topics.unload(invoices.name), t.time.advance(2000)]);
     await send(1);
     await start("run", { circuitBreaker }, () => client.send(invoices, "invoice"));
-    await t.time.advance(15_000);
+    await t.time.advance(15_000, { timeoutMs: 0 });
     expect([stored, dead]).toEqual([[], letters]);
     await mailer.unsubscribe();
-    await t.time.advance(30_000);
+    await t.time.advance(30_000, { timeoutMs: 0 });
     expect([...stored, ...dead]).toEqual([0]);
   },
 );

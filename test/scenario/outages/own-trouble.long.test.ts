@@ -173,11 +173,11 @@ describe.each(["run", "runBatches"])("a coordinator uses no attempt of %s", (way
     await send(12, 2);
     const fault = t.cluster.faults.commands.drop(command, { count: 1000 });
     consumer.resume();
-    await t.time.advance(100_000);
+    await t.time.advance(100_000, { timeoutMs: 0 });
     if (stored.length < 12) expect(stalls()).toContain("outage");
-    await t.time.advance(200_000);
+    await t.time.advance(200_000, { timeoutMs: 0 });
     fault[Symbol.dispose]();
-    await t.time.advance(150_000);
+    await t.time.advance(150_000, { timeoutMs: 0 });
     expect([byKey(stored, 2), dead, [...attempts], stalls()]).toEqual([byKey(range(12), 2), [], [1], []]);
   });
 
@@ -193,7 +193,7 @@ describe.each(["run", "runBatches"])("a coordinator uses no attempt of %s", (way
     void consumer[way](handler, { transaction: { timeoutMs: 5000 } });
     await t.settle();
     t.cluster.faults.commands.delay("NEW_TXN", 3000, { count: 1000 });
-    await Promise.all([send(1, 1), t.time.advance(120_000)]);
+    await Promise.all([send(1, 1), t.time.advance(120_000, { timeoutMs: 0 })]);
     expect([attempts, dead.length]).toEqual([[1, 2], 1]);
   });
 
@@ -207,7 +207,7 @@ describe.each(["run", "runBatches"])("a coordinator uses no attempt of %s", (way
     void (await subscribe())[way](handler, { transaction: { timeoutMs: 5000 } });
     await t.settle();
     t.cluster.faults.commands.delay("NEW_TXN", 3000);
-    await Promise.all([send(1, 1), t.time.advance(30_000)]);
+    await Promise.all([send(1, 1), t.time.advance(30_000, { timeoutMs: 0 })]);
     expect([calls, dead.length]).toEqual([1, 1]);
   });
 });

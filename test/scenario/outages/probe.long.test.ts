@@ -50,7 +50,7 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
     await t.time.advance(15_000);
     isDown = false;
     await send(1);
-    await t.time.advance(30_000);
+    await t.time.advance(30_000, { timeoutMs: 0 });
     expect([stored, dead]).toEqual([[0], [1]]);
   });
 
@@ -59,7 +59,7 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
     const probe = vi.fn(hang);
     await send(9, 3);
     await start(way, { circuitBreaker: { probe } }, (n) => failIf(n < 3));
-    await t.time.advance(300);
+    await t.time.advance(300, { timeoutMs: 0 });
     expect(await client.close({ drain: true })).toEqual({ drained: true });
     expect(probe.mock.calls).toMatchObject([[{ signal: { aborted: true } }]]);
     const next = await t.client.subscribe({ topic: "jobs", subscription: "s", type: "Key_Shared" });
@@ -81,7 +81,7 @@ it.each([
   const { t, client, send, calls, start } = await startTimedJobs();
   await send(1);
   await start("run", { circuitBreaker: { probe, probeTimeoutMs: 200 } }, () => failIf(true));
-  await t.time.advance(1500);
+  await t.time.advance(1500, { timeoutMs: 0 });
   expect([calls, client.health().stalls]).toMatchObject([[0], [{ reason: expect.stringContaining(text) }]]);
 });
 
@@ -98,10 +98,10 @@ it("lets failures share only a probe that starts after them, one at a time", asy
     throw new Error("failed");
   };
   void (await subscribe()).run(handle, { concurrency: 4, circuitBreaker: { probe } });
-  await t.time.advance(10);
+  await t.time.advance(10, { timeoutMs: 0 });
   later.resolve();
   for (const [i, works] of [true, false, true].entries()) {
-    await t.time.advance(200);
+    await t.time.advance(200, { timeoutMs: 0 });
     expect(probes).toHaveLength(i + 1);
     probes[i](works);
   }
@@ -125,9 +125,9 @@ it("names a slow probe, and logs each new cause of its failures", async () => {
   const probe = vi.fn(() => failWith("28P01")).mockImplementationOnce(() => sleep(8000).then(() => failWith("57P03")));
   await send(1);
   await start("run", { circuitBreaker: { probe } }, () => failIf(true));
-  await t.time.advance(7000);
+  await t.time.advance(7000, { timeoutMs: 0 });
   expect(stalls()).toEqual(["slowHandler"]);
-  await t.time.advance(2000);
+  await t.time.advance(2000, { timeoutMs: 0 });
   expect(stalls()).toEqual(["outage"]);
   expect(logs.join()).toMatch(/waits for its probe.*57P03.*28P01/s);
 });
@@ -137,7 +137,7 @@ it("aborts a probe at its time limit, and ignores its late answer", async () => 
   const probe = vi.fn(() => sleep(1000));
   await send(1);
   await start("run", { circuitBreaker: { probe, probeTimeoutMs: 500 } }, () => failIf(true));
-  await t.time.advance(3000);
+  await t.time.advance(3000, { timeoutMs: 0 });
   expect([calls, probe.mock.calls[0][0].signal.reason.code]).toEqual([[0], "Timeout"]);
 });
 
@@ -182,7 +182,7 @@ it("does not time out a call that waits for the probe", async () => {
   const probe = vi.fn(() => sleep(3000));
   await send(1);
   await start("listener", { circuitBreaker: { probe }, ackTimeoutMs: 1000 }, () => failIf(calls.length === 1));
-  await t.time.advance(8000);
+  await t.time.advance(8000, { timeoutMs: 0 });
   expect([probe.mock.calls.length, stored]).toEqual([1, [0]]);
 });
 

@@ -11,7 +11,7 @@ it.each(["run", "listener", "RxJS"])("a hanging call of %s holds back only its k
   const lock = Promise.withResolvers();
   await sendInRounds(send);
   await start(way, { receiverQueueSize: 20 }, (n) => n === 0 && lock.promise);
-  await t.time.advance(12_000);
+  await t.time.advance(12_000, { timeoutMs: 0 });
   expect(stored).toHaveLength(300);
   expect(client.health()).toMatchObject({ ready: true, stalls: [{ kind: "slowHandler", key: "k0" }] });
   lock.resolve();
@@ -75,6 +75,6 @@ it.each(["run", "runBatches"])("%s runs a lazy query once, although it exceeds i
   const consumer = await subscribe({ negativeAckRedeliveryDelayMs: 60_000 });
   // biome-ignore lint/suspicious/noThenProperty: Query builders run each time that they are awaited.
   void consumer[way](() => ({ then: () => runs++ }), { handlerTimeoutMs: 1000 });
-  await t.time.advance(5000);
+  await t.time.advance(5000, { timeoutMs: 0 });
   expect(runs).toBe(1);
 });

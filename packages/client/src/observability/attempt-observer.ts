@@ -1,4 +1,4 @@
-import type { ClientObserver, LogLimiter } from "@pulsewire/runtime";
+import type { LogLimiter } from "@pulsewire/runtime";
 import type { ClientLogger, Redaction } from "../kit/client-logger.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
@@ -49,7 +49,7 @@ interface Letter {
 export class AttemptObserver {
   readonly #log: FailureLog;
   readonly #redaction: Redaction | undefined;
-  readonly #ofClient: ClientObserver | undefined;
+  readonly #test: TestObserver;
   readonly #subscription: string;
   readonly #stats: ConsumerStatsRecorder;
   readonly #telemetry: ConsumerTelemetry | undefined;
@@ -63,7 +63,7 @@ export class AttemptObserver {
     client.failureLog ??= new FailureLog(client.log);
     this.#log = client.failureLog;
     this.#redaction = client.logger.redaction;
-    this.#ofClient = client.testObserver.calls;
+    this.#test = client.testObserver;
     this.#subscription = subscription;
     this.#stats = stats;
     this.#telemetry = telemetry;
@@ -72,7 +72,7 @@ export class AttemptObserver {
   /** Called when the application gets a message. */
   started(message: Message<unknown>): void {
     this.#telemetry?.taken(message);
-    this.#ofClient?.onAttempt();
+    this.#test.calls?.onAttempt();
   }
 
   /**
@@ -91,11 +91,13 @@ export class AttemptObserver {
     context: C,
   ): unknown {
     const telemetry = this.#telemetry;
+    if (context) this.#test.onCall?.([context]);
     return telemetry === undefined ? run(message, context) : telemetry.processing(message, () => run(message, context));
   }
 
   /** Runs the application's code for several messages, which can be of other partitions, and returns its result. */
   processingBatch(calls: readonly BatchMember[], run: () => unknown): unknown {
+    this.#test.onCall?.(calls);
     if (this.#telemetry === undefined) return run();
     const messages = calls.map(({ message }) => message);
     const traced = this.#telemetry.batchStarted?.(messages, (calls[0] as BatchMember).signal);
@@ -132,7 +134,7 @@ export class AttemptObserver {
     const error = new ErrorReport(thrown, this.#redaction, message);
     this.#telemetry?.failed?.(message, thrown);
     this.#log.remember(this.#subject(message, attempt), error);
-    return this.#ofClient?.onThrown(this.#subscription, thrown, attempt) ? undefined : error;
+    return this.#test.calls?.onThrown(this.#subscription, thrown, attempt) ? undefined : error;
   }
 
   /** Logs an error that the application does not get itself. */

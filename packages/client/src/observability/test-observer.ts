@@ -1,20 +1,15 @@
-import type { AckObserver, ClientObserver, ClientRuntime, UnsettledMessage } from "@pulsewire/runtime";
+import type { AckObserver, ClientObserver, ClientRuntime, ObservedConsumer } from "@pulsewire/runtime";
 
 type ObservedClient = Parameters<NonNullable<ClientRuntime["observeClient"]>>[0];
-
-/** What a test cluster asks a consumer or reader. */
-interface ObservedConsumer {
-  readonly subscription: string;
-  isBusy(withOperators?: boolean): boolean;
-  listUnsettled(): UnsettledMessage[];
-}
 
 /** Shows a client to the test kit. Outside a test, it has no effect. */
 export interface TestObserver {
   /** Sees the application's calls. Only set in a run of `explore`. */
   readonly calls: ClientObserver | undefined;
   /** Shows a consumer or reader until the result is called. */
-  observeConsumer(consumer: ObservedConsumer): () => void;
+  observeConsumer(consumer: ObservedConsumer, subscription: string): () => void;
+  /** Sees a call of a handler begin. */
+  readonly onCall: ClientRuntime["observeCall"];
   /** Returns the observer of a consumer's acknowledgements, if the client has the runtime of a test cluster. */
   observeAcks(isWaiting: () => boolean): AckObserver | undefined;
   /** Returns whether a message begins a new batch although the open one has room. */
@@ -22,21 +17,24 @@ export interface TestObserver {
 }
 
 /**
- * Returns the observer of a new client. This is the only code of the client that uses the runtime's members for tests.
- * It reads them at each use, because those of `pageRuntime` follow the latest cluster.
+ * Returns the observer of a new client. It reads the runtime's members for tests at each use if `pageRuntime` has them,
+ * because those follow the latest cluster.
  */
 export function observeClient(runtime: ClientRuntime, client: ObservedClient): TestObserver {
   const calls = runtime.observeCalls?.(client);
   runtime.observeClient?.(client);
   return {
     calls,
-    observeConsumer({ subscription, isBusy, listUnsettled }) {
-      const listed = { handlers: { isBusy }, listUnsettled };
-      const ends = [runtime.observeWork?.(isBusy), runtime.observeUnsettled?.(listUnsettled, subscription)];
-      runtime.consumers?.add(listed);
+    onCall: runtime.observeCall,
+    observeConsumer(consumer, subscription) {
+      const ends = [
+        runtime.observeWork?.([consumer]),
+        runtime.observeUnsettled?.(consumer.listUnsettled, subscription),
+      ];
+      runtime.consumers?.add(consumer);
       return () => {
         for (const end of ends) end?.();
-        runtime.consumers?.delete(listed);
+        runtime.consumers?.delete(consumer);
       };
     },
     observeAcks: (isWaiting) => runtime.observeAcks?.(isWaiting),

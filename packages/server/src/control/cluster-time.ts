@@ -1,5 +1,6 @@
-import type { Clock, ServerRuntime, Traffic } from "@pulsewire/runtime";
+import type { ClientRuntime, Clock, ServerRuntime, Traffic } from "@pulsewire/runtime";
 import { MovableClock } from "./movable-clock.ts";
+import { RunningCalls } from "./running-calls.ts";
 import { patiently, Stillness } from "./stillness.ts";
 
 /**
@@ -21,13 +22,17 @@ export interface ClusterTimeOptions {
   traffic: Traffic | undefined;
   /** The earliest time to start at, in ms since 1970. Default: the platform's time. */
   startMs?: number | undefined;
+  /** Whether a move waits for the calls of handlers, for a limited real time. Default: `isVirtual`. */
+  awaitsCalls?: boolean;
 }
 
 /** The time of a cluster and its clients. */
 export class ClusterTime implements Disposable {
   readonly clock: MovableClock;
-  /** The runtime that the cluster and its clients must use. */
+  /** The runtime that clients must be given. A handler that sets a timer on its clock counts as waiting for a move. */
   readonly runtime: ServerRuntime;
+  /** The runtime that the cluster must use. No handler counts as waiting for its timers. */
+  readonly ownRuntime: ServerRuntime;
   readonly isVirtual: boolean;
   /** The platform's clock, whose time always passes. */
   readonly baseClock: Clock;
@@ -35,11 +40,26 @@ export class ClusterTime implements Disposable {
   /** Counts the unacknowledged entries of the cluster. */
   backlogEntries: () => number = () => 0;
 
-  constructor(platform: ServerRuntime, { isVirtual, traffic, startMs = 0 }: ClusterTimeOptions) {
+  constructor(platform: ServerRuntime, options: ClusterTimeOptions) {
+    const { isVirtual, traffic, startMs = 0, awaitsCalls = isVirtual } = options;
     this.stillness = new Stillness(platform.clock, traffic);
     const aheadMs = isVirtual ? Math.max(0, startMs - platform.clock.now()) : 0;
-    this.clock = new MovableClock(platform.clock, (limitMs) => this.react(limitMs), aheadMs);
-    this.runtime = this.stillness.observed({ ...platform, clock: this.clock });
+    const calls = awaitsCalls ? new RunningCalls(platform, this.stillness) : undefined;
+    const clock = new MovableClock(platform.clock, (limitMs) => this.react(limitMs), aheadMs, calls);
+    this.clock = clock;
+    this.ownRuntime = this.stillness.observed({ ...platform, clock: calls === undefined ? clock : clock.background });
+    this.runtime =
+      calls === undefined
+        ? this.ownRuntime
+        : {
+            ...this.ownRuntime,
+            clock,
+            observeCall: (attempts) => calls.onCall(attempts),
+            // The application can have copied this runtime, and replaced parts of it.
+            forClient(this: ClientRuntime): ClientRuntime {
+              return this.clock === clock ? { ...this, clock: clock.background } : this;
+            },
+          };
     this.isVirtual = isVirtual;
     this.baseClock = platform.clock;
   }
@@ -67,7 +87,8 @@ export class ClusterTime implements Disposable {
       const backlog = this.backlogEntries();
       if (backlog < leastBacklog) movedMs = 0;
       leastBacklog = Math.min(leastBacklog, backlog);
-      await clock.advance(dueMs);
+      // The next round waits for the handlers that this move starts.
+      await clock.advance(dueMs, { timeoutMs: 0 });
       movedMs += Math.min(COLLECTING_MS, Math.max(1, dueMs));
     }
     return [];

@@ -4,6 +4,7 @@ import {
   isThenable,
   type Listener,
   type Network,
+  type ObservedConsumer,
   type ServerRuntime,
   type Traffic,
   type UnsettledMessage,
@@ -78,8 +79,7 @@ export class Stillness implements Disposable {
   readonly #ports = new Set<number>();
   /** The local ports of connections that observed clients have opened. */
   readonly #clientPorts = new Set<number>();
-  /** For each consumer, whether the application's code is processing a message. */
-  readonly #handlers = new Set<(withOperators: boolean) => boolean>();
+  readonly #consumers = new Set<Iterable<ObservedConsumer>>();
   readonly #unsettled = new Set<() => readonly UnsettledMessage[]>();
   /** For each cluster with a data directory, whether it waits for its disk. */
   readonly #disks = new Set<() => boolean>();
@@ -101,7 +101,12 @@ export class Stillness implements Disposable {
 
   /** Number of consumers whose messages the application's code is processing. */
   get busyHandlers(): number {
-    return [...this.#handlers].filter((isBusy) => isBusy(this.awaitsOperators)).length;
+    return this.consumers.filter((consumer) => consumer.listCalls(this.awaitsOperators).length > 0).length;
+  }
+
+  /** The open consumers and readers of the observed clients. */
+  get consumers(): ObservedConsumer[] {
+    return [...this.#consumers].flatMap((group) => [...group]);
   }
 
   /** The messages that the application has received, but neither acknowledged nor returned. */
@@ -126,9 +131,9 @@ export class Stillness implements Disposable {
 
   /** Returns a runtime for a cluster and its clients, whose work is observed. */
   observed(runtime: ServerRuntime): ServerRuntime {
-    const observeWork = (isBusy: (withOperators: boolean) => boolean): (() => void) => {
-      this.#handlers.add(isBusy);
-      return () => this.#handlers.delete(isBusy);
+    const observeWork = (consumers: Iterable<ObservedConsumer>): (() => void) => {
+      this.#consumers.add(consumers);
+      return () => this.#consumers.delete(consumers);
     };
     const load = <T>(loading: Promise<T>): Promise<T> => {
       this.#loading++;

@@ -3,6 +3,7 @@ import type { ConnectToCluster } from "../broker/features/replication/remote-clu
 import type { Cluster } from "../cluster/cluster.ts";
 import { type RunningCluster, startRunningCluster } from "../cluster/running-cluster.ts";
 import { ClusterTime } from "../control/cluster-time.ts";
+import type { AdvanceOptions } from "../control/movable-clock.ts";
 import { readConsoleFile } from "../start/read-console-file.ts";
 import { connectRegions, replicateNamespace, urlsOf } from "./connect-regions.ts";
 import { linkedNetwork } from "./linked-network.ts";
@@ -17,9 +18,10 @@ export interface RegionsTime {
   now(): number;
   /**
    * Waits until the clusters and their clients are still, and then moves time ahead by `ms`. Resolves when all timers
-   * that became due have expired. Rejects with a `TypeError` unless the clusters were started with `clock: "virtual"`.
+   * that became due have expired. Waits for running handlers as `time.advance` of a test cluster does. Rejects with a
+   * `TypeError` for an invalid argument, and unless the clusters were started with `clock: "virtual"`.
    */
-  advance(ms: number): Promise<void>;
+  advance(ms: number, options?: AdvanceOptions): Promise<void>;
 }
 
 /** Several clusters in this process. Returned by `startClusters`. */
@@ -78,16 +80,16 @@ class RunningClusters implements Clusters {
     const { clock, isVirtual } = time;
     this.time = {
       now: () => clock.now(),
-      advance: async (ms) => {
+      advance: async (ms, advanceOptions) => {
         if (!isVirtual) throw new TypeError('To move time ahead, start the clusters with clock: "virtual"');
-        await clock.advance(ms);
+        await clock.advance(ms, advanceOptions);
       },
     };
   }
 
   async start(): Promise<void> {
-    const { runtime, isVirtual } = this.#time;
-    const starting = this.regions.map((region) => this.#startRegion(region, runtime));
+    const { runtime, ownRuntime, isVirtual } = this.#time;
+    const starting = this.regions.map((region) => this.#startRegion(region, ownRuntime));
     // Wait for all clusters even if one fails, so that `close` finds the others.
     await Promise.allSettled(starting);
     await Promise.all(starting);
@@ -144,7 +146,7 @@ class RunningClusters implements Clusters {
 
   #linkOf(a: string, b: string): Link {
     const key = [a, b].sort().join(" ");
-    const { clock, random } = this.#time.runtime;
+    const { clock, random } = this.#time.ownRuntime;
     return this.#links.getOrInsertComputed(key, () => new Link(clock, random, this.#options.link));
   }
 

@@ -42,7 +42,7 @@ async function startControlledCluster(options: InternalClusterOptions): Promise<
   try {
     let cluster: RunningCluster | undefined;
     const controlRequests = (): HttpHandler | undefined => cluster?.controlRequests;
-    cluster = await startRunningCluster({ ...options, runtime: time.runtime, controlRequests });
+    cluster = await startRunningCluster({ ...options, runtime: time.ownRuntime, controlRequests });
     const sharing = cluster.shareRuntime(time.runtime);
     await openControl(cluster, time, platform.network, [time, sharing]);
     return cluster;

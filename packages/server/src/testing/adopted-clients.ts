@@ -57,11 +57,11 @@ class Adoption {
   follow(cluster: TestCluster | undefined): void {
     if (cluster === this.cluster) return;
     this.cluster = cluster;
-    this.#clock.follow(cluster?.runtime.clock ?? this.#ownClock);
+    this.#clock.follow(cluster?.clientClock ?? this.#ownClock);
     for (const end of this.#endObservations) end?.();
     const { consumers = [] } = this.client.runtime;
     this.#endObservations = [
-      cluster?.runtime.observeWork?.((all) => [...consumers].some(({ handlers }) => handlers.isBusy(all))),
+      cluster?.runtime.observeWork?.(consumers),
       cluster?.runtime.observeUnsettled?.(() => [...consumers].flatMap((consumer) => consumer.listUnsettled()), ""),
     ];
   }

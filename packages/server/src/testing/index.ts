@@ -4,6 +4,7 @@
  * @module @pulsewire/server/testing
  */
 
+export type { AdvanceOptions } from "../control/movable-clock.ts";
 export type { Pitfall, PitfallCode } from "../pitfalls/pitfall.ts";
 export type { Instance, Launched } from "./explore/application.ts";
 export type { Behaviour } from "./explore/behaviours.ts";

@@ -21,7 +21,7 @@ let served: readonly TestCluster[] = [];
 let latestClock: FollowingClock | undefined;
 
 function followLatest(): FollowingClock {
-  const { clock } = served.at(-1)?.runtime ?? createWebRuntime();
+  const clock = served.at(-1)?.clientClock ?? createWebRuntime().clock;
   latestClock ??= new FollowingClock(clock);
   latestClock.follow(clock);
   return latestClock;
@@ -51,7 +51,7 @@ export function pageRuntime(cluster?: TestCluster): NonNullable<PulsarClientOpti
     throw new TypeError("pageRuntime needs a cluster returned by startTestCluster, or no argument");
   }
   const web = createWebRuntime();
-  const runtime = { ...web, consumers: undefined, clock: cluster?.runtime.clock ?? latestClock ?? followLatest() };
+  const runtime = { ...web, consumers: undefined, clock: cluster?.clientClock ?? latestClock ?? followLatest() };
   // An application can get its runtime before the test has started a cluster, and keep it for several tests.
   const current = (): TestCluster | undefined => cluster ?? served.at(-1);
   for (const name of SHARED)

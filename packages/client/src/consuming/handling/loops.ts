@@ -16,6 +16,8 @@ export class Loops {
   open = 0;
   /** The number of loops that are processing a message. */
   busy = 0;
+  /** Stands for the work on the latest message, so that a test cluster sees the loops move on. */
+  call: object = {};
   /** Whether the application has settled a message since a loop last received one. */
   hasSettled = false;
   readonly #context: ClientContext;
@@ -62,6 +64,7 @@ export class Loops {
         }
         if (this.busy++ === 0) this.#usesBefore = this.#context.transactionUses;
         this.hasSettled = false;
+        this.call = {};
         try {
           yield message;
         } finally {

@@ -209,7 +209,10 @@ class ApplicationProcess implements Stepping, ClientOwner {
         connect,
         fetch: (...args) => (gate.dead ? never() : runtime.network.fetch(...args)),
       },
-      observeWork: (isBusy) => runtime.observeWork?.((all) => this.#isAlive && isBusy(all)) ?? (() => undefined),
+      observeWork: (consumers) => {
+        const living = { [Symbol.iterator]: () => (this.#isAlive ? consumers : [])[Symbol.iterator]() };
+        return runtime.observeWork?.(living) ?? (() => undefined);
+      },
       observeUnsettled: (list, subscription) => {
         this.#unsettled.add(list);
         const end = runtime.observeUnsettled?.(() => (this.#isAlive ? list() : []), subscription);

@@ -1,5 +1,6 @@
 import { hasFakeTimers, type ServerRuntime, type Traffic } from "@pulsewire/runtime";
 import { ClusterTime } from "../../control/cluster-time.ts";
+import { type AdvanceOptions, checkAdvance } from "../../control/movable-clock.ts";
 import type { ApplicationWork } from "./application-work.ts";
 import type { SkippingClock } from "./skipping-clock.ts";
 
@@ -32,7 +33,7 @@ export class ExploredTime extends ClusterTime {
   #advances = 0;
 
   constructor(platform: ServerRuntime, options: ExploredTimeOptions) {
-    super(platform, { isVirtual: true, traffic: options.traffic, startMs: options.startMs });
+    super(platform, { isVirtual: true, awaitsCalls: false, traffic: options.traffic, startMs: options.startMs });
     this.#options = options;
     this.stillness.awaitsOperators = true;
   }
@@ -71,7 +72,8 @@ export class ExploredTime extends ClusterTime {
 
   override get ofTest(): ClusterTime["ofTest"] {
     const { clock, work, onCaughtUp } = this.#options;
-    const advance = async (ms: number): Promise<void> => {
+    const advance = async (ms: number, options: AdvanceOptions = {}): Promise<void> => {
+      checkAdvance(ms, options);
       await this.#recovered();
       await this.#move(ms);
       do {
@@ -80,7 +82,10 @@ export class ExploredTime extends ClusterTime {
       } while (clock.isExpecting);
       onCaughtUp("advance");
     };
-    return { now: () => this.clock.now(), advance: (ms) => work.during("advance", () => advance(ms)) };
+    return {
+      now: () => this.clock.now(),
+      advance: (ms, options) => work.during("advance", () => advance(ms, options)),
+    };
   }
 
   protected override async react(limitMs: number): Promise<readonly string[]> {

@@ -1,0 +1,4 @@
+interface AdvanceOptions {
+    timeoutMs?: number | undefined;
+}
+export type { AdvanceOptions as A };
