@@ -1,0 +1,111 @@
+import { existsSync } from "node:fs";
+import { mkdtemp, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { bundle, root } from "../../support/bundle.ts";
+import { freePort } from "../../support/real-broker.ts";
+import type { Context, Suite } from "../context.ts";
+import { type Figure, type Findings, OURS } from "../figures.ts";
+import { output, serve, startDialogue } from "../program.ts";
+import type { QueueRound } from "../programs/queue.ts";
+import { orderOf, summaryOf } from "../rounds.ts";
+import { startDurable } from "../servers.ts";
+
+const BULLMQ = join(root, ".cache/peers/bullmq");
+const REDIS = join(root, ".cache/peers/redis");
+const ROLES = ["producer", "worker"] as const;
+/** For each concurrency, the jobs in a round, and the most of BullMQ's CPU time that a job may cost. */
+const ROWS = [
+  { concurrency: 1, jobs: 4000, target: 0.9 },
+  { concurrency: 10, jobs: 10_000, target: 0.6 },
+  { concurrency: 100, jobs: 20_000, target: 0.5 },
+];
+
+/** Returns the versions of the latest BullMQ and Redis, and installs them if necessary. */
+async function installPeers(): Promise<string> {
+  await output(["npm", "install", "--no-save", "--no-audit", "--prefix", BULLMQ, "bullmq@latest", "ioredis@latest"]);
+  if (!existsSync(REDIS))
+    await output(["micromamba", "create", "-qy", "-p", REDIS, "-c", "conda-forge", "redis-server"]);
+  const bullmq = await output([
+    process.execPath,
+    "-p",
+    `require("${BULLMQ}/node_modules/bullmq/package.json").version`,
+  ]);
+  const redis = await output([join(REDIS, "bin/redis-server"), "--version"]);
+  return `BullMQ ${bullmq.lines[0]} on Redis ${/v=(\S+)/.exec(redis.lines[0] ?? "")?.[1]}`;
+}
+
+async function compare({ bundles, quick, progress }: Context, syncs: boolean): Promise<Figure[]> {
+  await using stack = new AsyncDisposableStack();
+  const [program, module] = ["queue", "queue-definition"].map((name) => join(dirname(bundles.cli), `${name}.mjs`));
+  await bundle({ entry: "test/bench/programs/queue.ts", outfile: program as string });
+  await bundle({ entry: "test/bench/programs/queue-definition.ts", outfile: module as string });
+  const server = await startDurable(bundles.cli, ["--bookies", "1", "--set", `journalSyncData=${syncs}`]);
+  stack.defer(server.stop);
+  await output([process.execPath, bundles.cli, "apply", module as string, "--admin-url", server.adminUrl]);
+  const folder = await mkdtemp(join(root, ".cache/bench-redis-"));
+  stack.defer(() => rm(folder, { recursive: true }));
+  const port = String(await freePort());
+  const storage = [
+    "--dir",
+    folder,
+    "--save",
+    "",
+    "--appendonly",
+    "yes",
+    "--appendfsync",
+    syncs ? "always" : "everysec",
+  ];
+  stack.defer((await serve(join(REDIS, "bin/redis-server"), ["--bind", "127.0.0.1", "--port", port, ...storage])).stop);
+
+  const sides = Object.entries({ [OURS]: [server.serviceUrl], BullMQ: [port, BULLMQ] }).map(([who, address]) => ({
+    who,
+    programs: ROLES.map((role) =>
+      stack.use(startDialogue<QueueRound>(who, [process.execPath, program as string, role, ...address])),
+    ),
+  }));
+  const section = syncs ? "Both servers sync each write" : "Neither server waits for a sync";
+  const figures: Figure[] = [];
+  for (const { concurrency, jobs, target } of ROWS) {
+    progress(`${section}, concurrency ${concurrency}`);
+    const results = new Map<string, QueueRound[]>();
+    // The first two rounds warm the programs up.
+    for (let round = -2; round < (quick ? 3 : 7); round++) {
+      for (const { who, programs } of orderOf(sides, round + 2)) {
+        for (const [i, dialogue] of programs.entries()) {
+          dialogue.say(`${jobs} ${concurrency}`);
+          const answer = await dialogue.answer();
+          if (round >= 0) results.getOrInsert(`${who} ${ROLES[i]}`, []).push(answer);
+        }
+      }
+    }
+    for (const role of ROLES) {
+      const of = (who: string, key: keyof QueueRound): number[] =>
+        (results.get(`${who} ${role}`) ?? []).map((r) => r[key]);
+      const ratio = (key: keyof QueueRound): Pick<Figure, "value" | "range"> =>
+        summaryOf(of(OURS, key).map((value, round) => value / (of("BullMQ", key)[round] as number)));
+      const what = `${role}, ${concurrency} at a time`;
+      for (const { who } of sides)
+        figures.push({ section, what, who, unit: "µs/job", more: false, ...summaryOf(of(who, "cpuUs")) });
+      const own = { section, who: OURS, unit: "×" };
+      figures.push({ ...own, what: `${what}: CPU time`, more: false, target, ...ratio("cpuUs") });
+      figures.push({
+        ...own,
+        what: `${what}: rate`,
+        ...(role === "worker" && { target: 2, required: false }),
+        ...ratio("perSecond"),
+      });
+    }
+  }
+  return figures;
+}
+
+export const queue: Suite = {
+  name: "queue",
+  title: "Empty jobs beside BullMQ",
+  async run(context): Promise<Findings> {
+    const peer = await installPeers().catch((error: Error) => error);
+    if (peer instanceof Error) return { figures: [], notes: [`BullMQ or Redis cannot be installed: ${peer.message}`] };
+    const figures = [...(await compare(context, true)), ...(await compare(context, false))];
+    return { figures, notes: [`The peer is ${peer}. A ratio is ours divided by its value in the same round.`] };
+  },
+};
