@@ -78,7 +78,7 @@ export interface BrokerSettings
   defaultNumberOfNamespaceBundles: number;
   /** Discards messages that a producer has already sent. Default: false. */
   brokerDeduplicationEnabled: boolean;
-  /** Number of entries between two snapshots of the deduplication state. Default: 1000. */
+  /** Number of entries between two snapshots of the deduplication state, for each 250 producer names in it. Default: 1000. */
   brokerDeduplicationEntriesInterval: number;
   /** Seconds between two snapshots of the deduplication state. Default: 120. */
   brokerDeduplicationSnapshotIntervalSeconds: number;

@@ -153,6 +153,15 @@ it("ignores the messages from before deduplication was enabled", async () => {
 });
 
 describe("a snapshot", () => {
+  it("is due after one interval for each 250 producers", async () => {
+    const { deduplication } = await start({ entriesInterval: 300, producersMax: 1000 });
+    const due = Array.from({ length: 900 }, (_, i) => {
+      deduplication.persisted(`p${Math.min(i, 600)}`, i);
+      return deduplication.snapshotDue;
+    });
+    expect(due.indexOf(true)).toBe(899);
+  });
+
   it("is due after the interval, which counts chunks, and not while another one is written", async () => {
     const { deduplication, store } = await start({ entriesInterval: 2 });
     await store("p", 0);

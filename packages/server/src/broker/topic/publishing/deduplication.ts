@@ -11,6 +11,9 @@ import { replicatorProducerName, sourceClusterOf } from "./remote-producer.ts";
  */
 export const BORROWED_NAME = "borrowed-name";
 
+/** A snapshot costs time for each producer name, and short-lived producers leave many. So it is rarer for a large table. */
+const PRODUCERS_PER_INTERVAL = 250;
+
 /** The result of checking a message. */
 export type DeduplicationVerdict =
   | "new"
@@ -152,7 +155,10 @@ export class Deduplication {
 
   /** Whether enough entries were stored since the last snapshot. */
   get snapshotDue(): boolean {
-    return this.#entriesSinceSnapshot >= this.#options.entriesInterval && this.#snapshotUnderWay === undefined;
+    const intervals = Math.max(1, Math.ceil(this.#persisted.size / PRODUCERS_PER_INTERVAL));
+    return (
+      this.#entriesSinceSnapshot >= this.#options.entriesInterval * intervals && this.#snapshotUnderWay === undefined
+    );
   }
 
   #remember(producerName: string, sequenceId: Int64): void {
