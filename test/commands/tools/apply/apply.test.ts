@@ -322,3 +322,18 @@ test("sets up a queue, and leaves its workers to the package that defines it", a
     ["create-subscription", "audit"],
   ]);
 });
+
+test("turns on deduplication after a creation whose answer was lost, or says what to declare", async ({
+  apply,
+  admin,
+}) => {
+  const lost = async ({ url, isWrite }, pass) => {
+    const answer = await pass();
+    return isWrite && /default\/t(\?|$)/.test(url) ? status(504) : answer;
+  };
+  expect(await apply([subscribed(owned("t"), "s")], [], { intercept: lost })).toMatchObject({ code: 0 });
+  expect(await admin.topics.getPolicy("t", "deduplicationEnabled")).toBe(true);
+  expect(await apply([subscribed(owned("u"), "s")], [], refusing("deduplicationEnabled", 403))).toMatchObject(
+    said(1, /only if the setup declares deduplicationEnabled/),
+  );
+});

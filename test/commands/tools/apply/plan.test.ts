@@ -378,7 +378,7 @@ describe("a topic with setup that nothing keeps", () => {
   });
 
   it.each([
-    ["a subscription of one partition", (admin) => admin.subscriptions.create("orders-partition-1", "s")],
+    ["a subscription", (admin) => admin.subscriptions.create("orders", "s")],
     ["its own retention", (admin) => admin.topics.setPolicy("orders", "retention", kept(5))],
     ["its own compaction", (admin) => admin.topics.setPolicy("orders", "compactionThreshold", 5)],
   ])("is accepted with %s on the cluster", async (_, prepare) => {
@@ -401,6 +401,13 @@ describe("a topic with setup that nothing keeps", () => {
     expect(await causes(byBrokers, orders({}))).toEqual([]);
     await byBrokers.t.admin.namespaces.setPolicy("public/default", policy, none);
     expect(await causes(byBrokers, orders({}))).toEqual(["not-kept"]);
+  });
+
+  it("is a conflict if only some partitions have a subscription", async () => {
+    await using s = await start();
+    await s.t.admin.topics.createPartitioned("orders", 3);
+    for (const index of [0, 2]) await s.t.admin.subscriptions.create(`orders-partition-${index}`, "s");
+    expect(await causes(s, orders({}))).toEqual(["not-kept"]);
   });
 
   it("can declare what it inherits on a cluster without topic policies", async () => {
