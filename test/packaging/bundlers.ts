@@ -4,7 +4,7 @@ import type { Cluster } from "@pulsewire/server";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
 import { expect, it } from "vitest";
-import { type Bundler, type PageName, pageBytes } from "../bench/everyday/page-size.ts";
+import { type Bundler, type PageName, pageBytes, pageCode } from "../bench/everyday/page-size.ts";
 import { launchChromium } from "../support/chromium.ts";
 import { outputOf } from "../support/process.ts";
 import { forSuite } from "../support/suite-options.ts";
@@ -129,4 +129,19 @@ export function testPageSize(cluster: () => Cluster): void {
   it.each(SIZE_LIMITS)("a page with %s, bundled by %s, downloads at most %i KB", async (page, bundler, limit) => {
     expect(await pageBytes(project, page, bundler, cluster().webSocketUrl)).toBeLessThanOrEqual(limit * 1024);
   });
+
+  it.each(["esbuild", "Vite"] as const)(
+    "a page without a queue, bundled by %s, has no code of queues",
+    async (bundler) => {
+      const code = await pageCode(project, "PulsarClient with jsonSchema", bundler);
+      const texts = [
+        "only run consumes a queue",
+        "WorkerCrashed",
+        "without counting crashes",
+        "retryBackoff",
+        "messageListener",
+      ];
+      expect(texts.filter((text) => code.includes(text))).toEqual(["messageListener"]);
+    },
+  );
 }

@@ -1,5 +1,5 @@
 // What pages download until their first message. Each bundle really runs, so code that loads on demand counts if it is needed.
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
@@ -60,6 +60,13 @@ const BUNDLERS: Record<Bundler, (root: string) => Promise<[string, string][]>> =
     return output.flatMap((file) => (file.type === "chunk" ? [[file.fileName, file.code] as [string, string]] : []));
   },
 };
+
+/** Bundles a page with the packages of a folder, and resolves with the text of all its files. */
+export async function pageCode(folder: string, page: PageName, bundler: Bundler): Promise<string> {
+  using root = mkdtempDisposableSync(join(folder, "page-code-"));
+  writeFileSync(join(root.path, "source.js"), IMPORTS + PAGES[page]);
+  return (await BUNDLERS[bundler](root.path)).map(([, text]) => text).join("");
+}
 
 /**
  * Bundles a page with the packages of a folder. Resolves with the gzipped bytes of all files that have run by its first

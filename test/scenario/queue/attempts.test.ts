@@ -4,7 +4,7 @@ import { RETRY, startQueue } from "./queue-fixture.ts";
 
 describe("the attempts of a job", () => {
   it("are five by default, with delays that double from a second", async () => {
-    const { work, send, pass, read, dead } = await startQueue();
+    const { t, work, send, pass, read, dead, logs } = await startQueue();
     const { calls } = await work();
     await send("bad");
     await pass(60_000);
@@ -12,6 +12,8 @@ describe("the attempts of a job", () => {
     const delays = (await read(RETRY)).map(({ properties }) => properties.DELAY_TIME);
     expect(delays).toEqual(["1000", "2000", "4000", "8000"]);
     expect((await dead())[0].properties).toMatchObject({ DEAD_LETTER_ATTEMPTS: "5", DEAD_LETTER_MESSAGE: "no paper" });
+    expect(logs[0]).toContain("next attempt in 1 s, as set by the queue");
+    expect(await t.pitfalls()).toEqual([]);
   });
 
   it("survive deployments, and none starts early", async () => {

@@ -26,9 +26,10 @@ describe("the marks of a queue's calls", () => {
   });
 
   it("do not grow with the rate of jobs, and return in an idle worker", async () => {
-    const { work, send, read, pass, marks } = await startQueue();
-    await work({ concurrency: 2 });
-    await send(...names("quick", 200));
+    const { work, send, read, pass, marks, called } = await startQueue();
+    const worker = await work({ concurrency: 2 });
+    await send(...names("quick", 60));
+    await called(worker, 60);
     expect(await read(MARKS)).toHaveLength(20);
     await pass(10_000);
     await send("long0", "long1");
@@ -36,11 +37,12 @@ describe("the marks of a queue's calls", () => {
   });
 
   it("cover a redelivered job in a busy worker", async () => {
-    const { work, send, marks, pass } = await startQueue();
+    const { work, send, marks, pass, called } = await startQueue();
     const lost = await work();
     await send("long");
     const busy = await work();
-    await send(...names("quick", 30));
+    await send(...names("quick", 15));
+    await called(busy, 15);
     await Promise.all([lost.client.close({ timeoutMs: 0 }), pass(600)]);
     expect([busy.calls.at(-1), (await marks()).length]).toEqual(["long", 1]);
   });

@@ -14,6 +14,8 @@ export const names = (prefix: string, length: number): string[] => Array.from({ 
 export async function startQueue(options: QueueOptions<string> = {}, cluster: TestClusterOptions = {}) {
   const jobs = defineQueue("jobs", { schema: stringSchema(), ...options });
   const t = await startTestCluster({ clock: "virtual", network: "memory", topics: [jobs], ...cluster });
+  // Only the test moves the clock, so that a busy machine changes no result.
+  t.runtime.clock.pause(true);
   const logs: string[] = [];
   const keep = (text: string): void => void logs.push(text);
   const logger: Logger = { debug: () => undefined, info: () => undefined, warn: keep, error: keep };
@@ -54,6 +56,11 @@ export async function startQueue(options: QueueOptions<string> = {}, cluster: Te
     jobs,
     logs,
     pass,
+    /** Waits until a worker has begun a number of calls. One move does not wait for long series of them. */
+    async called({ calls }: { calls: string[] }, count: number) {
+      while (calls.length < count) await pass();
+      await pass();
+    },
     work,
     read,
     dead: () => read("jobs-workers-DLQ"),

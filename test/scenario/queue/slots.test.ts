@@ -4,10 +4,11 @@ import { names, RETRY, startQueue } from "./queue-fixture.ts";
 
 describe("the slots of a queue's worker", () => {
   it("leave each job without a free slot to other workers, in its first attempt", async () => {
-    const { work, send, held } = await startQueue({ attempts: 2 });
+    const { work, send, held, called } = await startQueue({ attempts: 2 });
     const first = await work({ concurrency: 3 });
     await send(...names("quick", 40));
     await send(...names("long", 9));
+    await called(first, 43);
     const second = await work({ concurrency: 2 });
     expect(await held()).toEqual([3, 2]);
     expect([first.calls.slice(40), second.calls]).toEqual([names("long", 3), ["long3", "long4"]]);
@@ -27,14 +28,15 @@ describe("the slots of a queue's worker", () => {
   });
 
   it.each([1, 4])("take turns between new jobs and retries with a concurrency of %i", async (concurrency) => {
-    const { work, send, pass } = await startQueue({ attempts: 2, retryDelayMs: 5000 });
+    const { work, send, pass, called } = await startQueue({ attempts: 2, retryDelayMs: 5000 });
     const earlier = await work({ concurrency: 20 });
     await send(...names("bad", 30));
+    await called(earlier, 30);
     await earlier.worker.close();
     await send(...names("new", 60));
     await pass(7000);
     const { calls } = await work({ concurrency });
-    await pass(1000);
+    await called({ calls }, 90);
     const retries = calls.slice(0, 40).filter((call) => call.startsWith("bad")).length;
     expect(retries).toBeGreaterThanOrEqual(15);
     expect(retries).toBeLessThanOrEqual(25);
@@ -87,6 +89,17 @@ describe("the slots of a queue's worker", () => {
     const second = await work();
     for (const name of names("long", 5)) await first.finish(name);
     expect([first.calls, second.calls, await held()]).toEqual([names("long", 5), [], [0, 0]]);
+  });
+
+  it("return a chunked job that arrives at a busy worker", async () => {
+    const { work, send, pass } = await startQueue({ chunkingEnabled: true, chunkMaxMessageSize: 500 });
+    const busy = await work();
+    await send("long");
+    await busy.finish("long", new Error("again"));
+    await pass(3000);
+    const large = "x".repeat(2000);
+    await send(large);
+    expect([(await work()).calls, busy.calls]).toEqual([[large], ["long", "long#2"]]);
   });
 
   it("hand on the jobs that an outage has failed, without an attempt", async () => {

@@ -72,9 +72,12 @@ export class MessageDelivery {
 
   /** Handles a chunk that does not complete a message. The chunk takes up no place in the receiver queue. */
   onIncomplete(entry: ReceivedEntry): void {
-    const { consumer } = this.#scope;
-    this.#parts.permits.onReleased(permitsOf(entry));
+    const { consumer, options } = this.#scope;
+    const { permits } = this.#parts;
+    permits.onReleased(permitsOf(entry));
     consumer.onPassed(entry.command.messageId);
+    // A worker without a free slot can return a job only once it has all chunks.
+    if (options.isQueue) permits.ensure(1);
     consumer.demand();
   }
 

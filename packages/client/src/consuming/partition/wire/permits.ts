@@ -214,8 +214,12 @@ export class Permits {
       this.grantOwed();
       return;
     }
-    const missing = receives - this.#available;
-    if (missing > 0) this.#give(missing);
+    this.ensure(receives);
+  }
+
+  /** Makes sure that a broker without a receiver queue has a number of permits, also during a pause. */
+  ensure(permits: number): void {
+    if (permits > this.#available) this.#give(permits - this.#available);
   }
 
   pause(reason: PauseReason): void {
