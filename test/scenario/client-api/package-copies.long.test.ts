@@ -9,6 +9,7 @@ import { build } from "esbuild";
 import { firstValueFrom, lastValueFrom, toArray } from "rxjs";
 import { expect, it } from "vitest";
 import { z } from "zod";
+import { PulsarClient as InPage } from "../../../packages/client/src/browser.ts";
 
 /** Returns another copy of the package, as a bundler gives one to each part of an application. */
 async function loadCopy() {
@@ -103,4 +104,17 @@ it("gives a key function the stored value of a schema from another copy", async 
   const schema = copy.jsonSchema(z.object({ name: z.string().toLowerCase() }));
   await t.client.send(copy.defineTopic("t", { schema, key: ({ name }) => name }), { name: "Ann" });
   expect(await t.messages("t")).toMatchObject([{ key: "ann" }]);
+});
+
+it("runs a queue that another copy of the package has defined", async () => {
+  const jobs = copy.defineQueue("jobs", { schema: copy.stringSchema(), attempts: 1 });
+  await using t = await startTestCluster({ topics: [jobs] });
+  const client = t.createClient();
+  const call = Promise.withResolvers();
+  const worker = await client.subscribe({ ...jobs, consumerName: "pod-7" });
+  void worker.run(({ value }, { isLastAttempt }) => call.resolve([value, isLastAttempt]));
+  await client.send(jobs, "report");
+  expect([await call.promise, await client.close({ drain: true })]).toEqual([["report", true], { drained: true }]);
+  await using page = new InPage({ serviceUrl: t.webSocketUrl });
+  await expect(page.subscribe(jobs)).rejects.toThrow("another copy of @pulsewire/client");
 });
