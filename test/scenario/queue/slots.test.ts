@@ -43,6 +43,21 @@ describe("the slots of a queue's worker", () => {
     expect(calls).toHaveLength(90);
   });
 
+  it("take turns with retries that have arrived early", async () => {
+    const { jobs, t, send, pass } = await startQueue({ attempts: 2, retryDelayMs: 900 }, { pulsarVersion: "4.2" });
+    await send(...names("bad", 36));
+    const attempts: number[] = [];
+    const worker = await t.client.subscribe(jobs);
+    void worker.run(async (_, { attempt }) => {
+      attempts.push(attempt);
+      await new Promise<void>((resolve) => t.runtime.clock.setTimer(50, resolve));
+      if (attempt === 1) throw new Error("no paper");
+    });
+    await pass(4500);
+    expect(attempts).toHaveLength(72);
+    expect(attempts.slice(0, attempts.lastIndexOf(1)).join("")).not.toContain("22222");
+  });
+
   it("go on with new jobs when another worker has taken a returned retry", async () => {
     const { work, send, pass } = await startQueue({ attempts: 2, retryDelayMs: 5000 });
     const first = await work();
@@ -121,5 +136,27 @@ describe("the slots of a queue's worker", () => {
     await send("short");
     await finish("long");
     expect([calls, await held()]).toEqual([["long", "short"], [0]]);
+  });
+
+  it("do not start a running job from the retry letter of another worker", async () => {
+    const { t, work, send, pass, held } = await startQueue({ retryDelayMs: 100 });
+    const first = await work({ concurrency: 2 });
+    await send("long");
+    first.worker.pause();
+    const second = await work();
+    await Promise.all([t.admin.topics.unload("jobs"), pass(2000)]);
+    second.worker.pause();
+    first.worker.resume();
+    await second.finish("long", new Error("no paper"));
+    await pass(5000);
+    await send("short");
+    expect([first.calls, second.calls]).toEqual([["long", "short"], ["long"]]);
+    await first.finish("long");
+    await pass(1000);
+    await first.finish("long");
+    expect([first.calls, await held(RETRY)]).toEqual([
+      ["long", "short", "long#2"],
+      [0, 0],
+    ]);
   });
 });
