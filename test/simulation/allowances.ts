@@ -43,7 +43,7 @@ const LIST = {
   },
 
   lostAcknowledgement: {
-    of: ["workers"],
+    of: ["workers", "queues"],
     excuses: "A finished message returns, or a drain fails, after a fault. The same holds after a failed drain.",
     limitOf: "Pulsar",
     because: "A broker redelivers every message whose acknowledgement it has not stored.",
@@ -108,14 +108,14 @@ const LIST = {
     source: "guides/transactions.md",
   },
   sharedBatch: {
-    of: ["workers"],
+    of: ["workers", "queues"],
     excuses: "A message is repeated, or retried early, after its batch has reached two workers.",
     limitOf: "Pulsar",
     because: "Shared and Key_Shared subscriptions redeliver a whole batch if one of its messages fails.",
     source: "reference/delivery.md#failed-attempts",
   },
   repeatedBatch: {
-    of: ["workers"],
+    of: ["workers", "queues"],
     excuses: "A finished message is handled again because its unfinished batch has returned.",
     limitOf: "Pulsar",
     because:
@@ -130,14 +130,14 @@ const LIST = {
     source: "reference/test-kit.md#versions-of-pulsar",
   },
   splitBatch: {
-    of: ["workers"],
+    of: ["workers", "queues"],
     excuses: "A batch of which several workers have each finished a part stays in the backlog.",
     limitOf: "Pulsar",
     because: "With transactions enabled and without batch indexes, 2.10 does not add up the parts.",
     source: "reference/pulsar-versions.md#batches-that-several-workers-finish",
   },
   drainFinishesBatch: {
-    of: ["workers"],
+    of: ["workers", "queues"],
     excuses: "A drain starts the rest of a begun batch and the messages that must precede it, or fails to finish it.",
     limitOf: "Pulsar",
     because: "Up to 4.0, the next worker would get the whole batch again, so the client finishes it.",
@@ -186,8 +186,16 @@ const LIST = {
     because: "The message stays unacknowledged until its letter is stored. Only order by key keeps it from returning.",
     source: "reference/delivery.md#the-dead-letter-topic",
   },
+  earlyJobTakesTurn: {
+    of: ["workers", "queues"],
+    excuses:
+      "A worker of a queue starts many jobs of one topic in a row, while the other topic sends jobs that are not due.",
+    limitOf: "Pulsar",
+    because: "A broker sends delayed messages up to a second early, and before the rest of its backlog.",
+    source: "InMemoryDelayedDeliveryTracker",
+  },
   timedOutCall: {
-    of: ["workers"],
+    of: ["workers", "queues"],
     excuses: "A call that has timed out overlaps its retry, later messages of its key, or the end of a loop's drain.",
     limitOf: "client",
     because: "The client cannot stop a call, and gives up its message at the time limit. A batch gets another minute.",

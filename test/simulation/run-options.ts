@@ -8,7 +8,7 @@ const USAGE = `npm run sim -- [options]
   --seeds N        number of seeds (default 1)
   --hours N        run new seeds for the given time
   --seconds N      virtual seconds with faults for each seed (default 20)
-  --of WHAT        cluster, offload, regions, scalable, storage, workers, clients, or all but the last two (default all)
+  --of WHAT        cluster, offload, regions, scalable, storage, workers, queues, clients, or all but the last three (default all)
   --storage WHAT   where the cluster's bookies store entries: memory or disks (default: drawn from the seed)
   --jobs N         number of processes (default 1)
   --stop           stop at the first failure
@@ -19,7 +19,7 @@ const USAGE = `npm run sim -- [options]
 const STORAGES: readonly PlannedStorage[] = ["memory", "disks"];
 
 /** The kinds of simulations. */
-export const KINDS = ["cluster", "offload", "regions", "scalable", "storage", "workers", "clients"] as const;
+export const KINDS = ["cluster", "offload", "regions", "scalable", "storage", "workers", "queues", "clients"] as const;
 
 export type What = (typeof KINDS)[number];
 

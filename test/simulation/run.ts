@@ -62,7 +62,7 @@ function describeScalable({ plan, events, sent, delivered, changes, segments }: 
 
 function describeWorkers({ plan, events, workers, attempts, deadLetters }: WorkerSeedResult): string {
   return [
-    `${plan.profile}${plan.trouble === undefined ? "" : ` (${plan.trouble})`}, ${plan.type}, ${workers} workers with ${[...new Set(plan.ways)].join(" and ")}`,
+    `${plan.queue ? `queue, ${plan.queue.profile}` : plan.profile}${plan.trouble === undefined ? "" : ` (${plan.trouble})`}, ${plan.type}, ${workers} workers with ${[...new Set(plan.ways)].join(" and ")}`,
     `${plan.jobs} jobs, ${attempts} attempts, ${deadLetters} dead letters, ${events} events`,
   ].join(", ");
 }
@@ -113,6 +113,7 @@ const simulations: Readonly<Record<What, Simulate>> = {
   scalable: described(runScalableSeed, describeScalable),
   storage: described(runStorageSeed, describeStorage),
   workers: described(runWorkerSeed, describeWorkers),
+  queues: described((options) => runWorkerSeed({ ...options, isQueue: true }), describeWorkers),
   clients: described(runClientSeed, describeClients),
 };
 

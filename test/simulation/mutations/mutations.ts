@@ -1,6 +1,7 @@
 import { CLIENT_MUTATIONS } from "./client-mutations.ts";
 import type { Mutation } from "./mutation.ts";
 import { OFFLOAD_MUTATIONS } from "./offload-mutations.ts";
+import { QUEUE_MUTATIONS } from "./queue-mutations.ts";
 import { REGION_MUTATIONS } from "./region-mutations.ts";
 import { SCALABLE_MUTATIONS } from "./scalable-mutations.ts";
 import { TRANSACTION_MUTATIONS } from "./transaction-mutations.ts";
@@ -374,6 +375,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...REGION_MUTATIONS,
   ...SCALABLE_MUTATIONS,
   ...WORKER_MUTATIONS,
+  ...QUEUE_MUTATIONS,
   ...CLIENT_MUTATIONS,
   {
     name: "back up the metadata after the bookies",

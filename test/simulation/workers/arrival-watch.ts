@@ -1,9 +1,9 @@
-import { type Command, CommandType, createFrameDecoder } from "@pulsewire/protocol";
+import { type Command, CommandType, createFrameDecoder, parseEntry } from "@pulsewire/protocol";
 import type { Channel, ClientRuntime } from "@pulsewire/runtime";
 import { TransactionWatch } from "./transaction-watch.ts";
 import type { Trouble } from "./trouble.ts";
 import { type Attachment, entryName, NEVER, type WorkerRecord } from "./worker-history.ts";
-import { SUBSCRIPTION, usesTransaction } from "./worker-plan.ts";
+import { subscriptionOf, usesTransaction } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
 /** Returns the runtime of a worker. It records which entries arrive, and when the worker learns that it has lost them. */
@@ -36,7 +36,7 @@ class ArrivalWatch {
   observe(channel: Channel): void {
     const limits = { frameSizeBytesMax: 2 ** 30 };
     const sent = createFrameDecoder({ onFrame: (command) => this.#onSent(command) }, limits);
-    const received = createFrameDecoder({ onFrame: (command) => this.#onReceived(command) }, limits);
+    const received = createFrameDecoder({ onFrame: (command, bytes) => this.#onReceived(command, bytes) }, limits);
     const write = channel.write.bind(channel);
     const setSink = channel.setSink.bind(channel);
     channel.write = (head, body) => {
@@ -62,7 +62,7 @@ class ArrivalWatch {
     const { type, body } = command;
     this.#transactions.onSent(command);
     // The client also opens readers, to fetch missing chunks.
-    if (type === CommandType.SUBSCRIBE && body.subscription === SUBSCRIPTION) {
+    if (type === CommandType.SUBSCRIBE && body.subscription === subscriptionOf(this.#world.plan)) {
       this.#lose(body.consumerId, "subscribes again to");
       this.#consumers.set(body.consumerId, { topic: body.topic.slice(body.topic.lastIndexOf("/") + 1) });
     } else if (type === CommandType.CLOSE_CONSUMER) {
@@ -74,11 +74,15 @@ class ArrivalWatch {
     } else if (type === CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES) {
       const entries = body.messageIds?.map(entryName).join(" ") || "everything";
       this.#world.simulation.trace.note(this.#worker.name, `requests ${entries}`);
+      for (const id of body.messageIds ?? []) {
+        const copy = this.#worker.copies.get(entryName(id))?.at(-1);
+        if (copy !== undefined) copy.returnedMs ??= this.#world.nowMs;
+      }
       if (entries === "everything") this.#consumers.get(body.consumerId)?.attachment?.rewindsMs.push(this.#world.nowMs);
     }
   }
 
-  #onReceived(command: Command): void {
+  #onReceived(command: Command, bytes: Uint8Array | undefined): void {
     const { type, body } = command;
     this.#transactions.onReceived(command);
     if (type === CommandType.CLOSE_CONSUMER) this.#lose(body.consumerId, "is disconnected from");
@@ -91,7 +95,11 @@ class ArrivalWatch {
       const entry = entryName(body.messageId);
       const copies = this.#worker.copies.get(entry) ?? [];
       const { redeliveryCount = 0 } = body;
-      copies.push({ arrivedMs: this.#world.nowMs, attachment: consumer.attachment, redeliveryCount });
+      const { plan, nowMs, epochMs } = this.#world;
+      const parsed = plan.queue && bytes && parseEntry(bytes);
+      const dueMs = parsed?.metadata.deliverAtTime && parsed.metadata.deliverAtTime - epochMs;
+      const jobId = parsed && Number.parseInt(Buffer.from(parsed.payload).toString(), 10);
+      copies.push({ arrivedMs: nowMs, attachment: consumer.attachment, redeliveryCount, dueMs, jobId });
       this.#worker.copies.set(entry, copies);
     }
   }

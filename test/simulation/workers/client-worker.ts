@@ -37,13 +37,13 @@ import type { WorkerWorld } from "./worker-world.ts";
 
 /** A worker that uses `PulsarClient`. */
 export class ClientWorker extends Worker {
-  readonly #client = this.#createClient();
+  protected readonly client: PulsarClient = this.#createClient();
   #stream: Subscription | undefined;
   /** `undefined` until the worker has subscribed, and if `messages$` owns the consumer. */
   consumer: Consumer | undefined;
 
   get health(): ClientHealth {
-    return this.#client.health();
+    return this.client.health();
   }
 
   /** Records what `health()` returns now. */
@@ -65,20 +65,22 @@ export class ClientWorker extends Worker {
     if (plan.encrypted) options.cryptoKeyReader = this.trouble.keyStore();
     if (way === "RxJS with own consumer") return this.#pipeOwn(options);
     if (way === "listener") {
-      options.messageListener = (message, consumer) => this.handler.handle(this.#taskOf(message, consumer));
+      options.messageListener = (message, consumer) => this.handler.handle(this.taskOf(message, consumer));
       Object.assign(options, this.#breaker);
       // Except on Shared, this option also turns on the order by key.
       if (plan.type === "Shared" ? plan.concurrency > 1 : plan.ordered)
         options.messageListenerConcurrency = plan.concurrency;
     }
-    this.consumer = await this.join(() => this.#client.subscribe(options));
+    this.consumer = await this.join(() => this.client.subscribe(options));
     await this.#process(this.consumer);
   }
 
   protected async drain(): Promise<void> {
     const { world, record } = this;
-    const drain = { fromMs: world.nowMs, untilMs: NEVER, wasConnected: this.#client.health().ready, drained: false };
+    const drain = { fromMs: world.nowMs, untilMs: NEVER, wasConnected: this.client.health().ready, drained: false };
     record.drain = drain;
+    // A queue derives the limit from that of its jobs.
+    const limit = world.plan.queue ? {} : { timeoutMs: DRAIN_MS_MAX };
     const unsubscribes = record.way === "RxJS with own consumer" && this.runtime.random.float() < 0.7;
     await world.during(
       `${record.name} ${unsubscribes ? "unsubscribes from its stream" : "drains"}`,
@@ -89,7 +91,7 @@ export class ClientWorker extends Worker {
           do await sleep(this.runtime.clock, 1_000);
           while (this.handler.isRunning);
         }
-        const { drained } = await this.#client.close({ drain: true, timeoutMs: DRAIN_MS_MAX });
+        const { drained } = await this.client.close({ drain: true, ...limit });
         drain.drained = drained;
       },
     );
@@ -98,7 +100,7 @@ export class ClientWorker extends Worker {
   }
 
   protected close(): Promise<void> {
-    return this.world.during(`${this.record.name} closes`, "disruption", () => this.#client.close());
+    return this.world.during(`${this.record.name} closes`, "disruption", () => this.client.close());
   }
 
   get #breaker(): Pick<Options, "circuitBreaker"> {
@@ -121,13 +123,13 @@ export class ClientWorker extends Worker {
       case "run":
         return this.#restarting(() =>
           consumer.run(
-            (message, context) => this.handler.handle(this.#taskOf(message), this.#resultsOf(context)),
+            (message, context) => this.handler.handle(this.taskOf(message), this.#resultsOf(context)),
             options,
           ),
         );
       case "runBatches": {
         const handle: BatchHandler = (messages, context) => {
-          const tasks = messages.map((message) => this.#taskOf(message));
+          const tasks = messages.map((message) => this.taskOf(message));
           const fail = (task: Task, error: unknown): void =>
             context.fail(messages[tasks.indexOf(task)] as Message, error);
           return this.handler.handleBatch(tasks, { fail, results: this.#resultsOf(context) });
@@ -137,14 +139,14 @@ export class ClientWorker extends Worker {
       case "RxJS":
         return this.#pipe(messages$(consumer));
       case "receive":
-        return this.loop(async () => [this.#taskOf(await consumer.receive({ timeoutMs: 5_000 }))]);
+        return this.loop(async () => [this.taskOf(await consumer.receive({ timeoutMs: 5_000 }))]);
       case "batchReceive":
         return this.loop(async () => {
           const messages = await consumer.batchReceive({ maxNumMessages: concurrency, timeoutMs: 500 });
-          return messages.map((message) => this.#taskOf(message));
+          return messages.map((message) => this.taskOf(message));
         });
       case "for await":
-        for await (const message of consumer) await this.handleOrReject(this.#taskOf(message));
+        for await (const message of consumer) await this.handleOrReject(this.taskOf(message));
     }
   }
 
@@ -163,7 +165,7 @@ export class ClientWorker extends Worker {
   #resultsOf(context: { readonly signal: AbortSignal }): Results | undefined {
     const { transaction } = context as Partial<TransactionContext>;
     if (transaction === undefined) return undefined;
-    const send: Results["send"] = ({ id }) => this.#client.send(RESULT_TOPIC, String(id), { transaction });
+    const send: Results["send"] = ({ id }) => this.client.send(RESULT_TOPIC, String(id), { transaction });
     return { transaction, signal: context.signal, send };
   }
 
@@ -174,12 +176,12 @@ export class ClientWorker extends Worker {
       if (this.state !== "open" || this.record.copies.size > 0) throw error;
       await sleep(this.runtime.clock, SUBSCRIBE_AGAIN_MS);
     };
-    return this.#pipe(messages$(this.#client, options).pipe(retry({ delay })));
+    return this.#pipe(messages$(this.client, options).pipe(retry({ delay })));
   }
 
   #pipe(deliveries: Observable<Delivery>): Promise<void> {
     const { concurrency, ordered } = this.world.plan;
-    const handle = (message: Message): Promise<void> => this.handler.handle(this.#taskOf(message));
+    const handle = (message: Message): Promise<void> => this.handler.handle(this.taskOf(message));
     return new Promise((complete, error) => {
       this.#stream = deliveries
         .pipe(acknowledging(handle, { concurrency, order: ordered ? "key" : "none", ...this.#breaker }))
@@ -187,7 +189,7 @@ export class ClientWorker extends Worker {
     });
   }
 
-  #taskOf(message: Message, given = this.consumer): Task {
+  protected taskOf(message: Message, given: Consumer | undefined = this.consumer): Task {
     this.record.queuedMessagesMax = Math.max(this.record.queuedMessagesMax, given?.queuedMessages ?? 0);
     const consumer = (): Consumer => given ?? assert.fail("the stream owns the consumer");
     const hasSchema = this.world.plan.trouble === "registry";
@@ -200,7 +202,7 @@ export class ClientWorker extends Worker {
       properties: message.properties,
       acknowledge: (options) => consumer().acknowledge(message, options),
       negativeAcknowledge: () => consumer().negativeAcknowledge(message),
-      newTransaction: (timeoutMs) => this.#client.newTransaction({ timeoutMs }),
+      newTransaction: (timeoutMs) => this.client.newTransaction({ timeoutMs }),
     };
   }
 
@@ -214,7 +216,7 @@ export class ClientWorker extends Worker {
     return new PulsarClient({
       serviceUrl: this.world.simulated.cluster.serviceUrl,
       runtime: this.runtime,
-      logger: { debug: log, info: log, warn, error: log },
+      logger: { debug: log, info: log, warn, error: this.world.plan.queue ? warn : log },
       ...(memoryLimitBytes === undefined ? {} : { memoryLimitBytes }),
     });
   }

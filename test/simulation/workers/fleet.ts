@@ -1,9 +1,12 @@
 import type { Stall } from "@pulsewire/client";
 import type { Random } from "@pulsewire/runtime";
 import { pick } from "../pick.ts";
+import { sleep } from "../producing.ts";
 import { ClientWorker } from "./client-worker.ts";
 import { CompatWorker } from "./compat-worker.ts";
+import { QueueWorker } from "./queue/queue-worker.ts";
 import type { Worker } from "./worker.ts";
+import { NEVER } from "./worker-history.ts";
 import { isCompat, type Way, WORKERS_MAX } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
@@ -45,14 +48,16 @@ export class Fleet {
     if (this.#workers.size >= (plan.type === "Exclusive" ? 1 : WORKERS_MAX)) return;
     const index = history.workers.length;
     const way = plan.ways[index % plan.ways.length] as Way;
-    const worker = new (isCompat(way) ? CompatWorker : ClientWorker)(this.#world, `w${index}`, way);
+    const worker: Worker = plan.queue
+      ? new QueueWorker(this.#world, `w${index}`, (delayMs) => void this.#restart(worker, delayMs))
+      : new (isCompat(way) ? CompatWorker : ClientWorker)(this.#world, `w${index}`, way);
     this.#workers.add(worker);
     worker.start();
   }
 
   /** Applies a fault to a random worker that has no other one. */
   async disturb(random: Random, fault: (worker: Worker) => Promise<void>): Promise<void> {
-    const free = [...this.#workers].filter((worker) => !this.#busy.has(worker));
+    const free = [...this.#workers].filter((worker) => !this.#busy.has(worker) && worker.record.stoppedMs === NEVER);
     if (free.length === 0) return;
     const worker = pick(random, free);
     this.#busy.add(worker);
@@ -65,13 +70,23 @@ export class Fleet {
     return this.disturb(random, async (worker) => {
       worker.record.stoppedMs = this.#world.nowMs;
       await end(worker);
-      this.#workers.delete(worker);
-      if (this.#workers.size < this.#world.plan.workers) this.grow();
+      this.#remove(worker);
     });
   }
 
   async drain(): Promise<void> {
     await Promise.all([...this.#workers].map((worker) => worker.stop("drain")));
+  }
+
+  /** Replaces a worker that a job has crashed, as a supervisor does. */
+  async #restart(worker: Worker, delayMs: number): Promise<void> {
+    await sleep(this.#world.simulation.clock, delayMs);
+    this.#remove(worker);
+  }
+
+  #remove(worker: Worker): void {
+    this.#workers.delete(worker);
+    if (this.#workers.size < this.#world.plan.workers) this.grow();
   }
 
   get #clientWorkers(): ClientWorker[] {

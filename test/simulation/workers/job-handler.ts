@@ -21,6 +21,7 @@ export interface Task {
   readonly text: string;
   readonly messageId: Pick<Message["messageId"], "ledgerId" | "entryId">;
   readonly properties: Message["properties"];
+  readonly told?: Attempt["told"];
   acknowledge(options?: { transaction: Transaction }): Promise<unknown>;
   negativeAcknowledge(): void;
   newTransaction(timeoutMs: number): Promise<Transaction>;
@@ -67,6 +68,11 @@ export class JobHandler {
 
   handle(task: Task, results?: Results): Promise<void> {
     return this.#call([task], results, (workMs) => this.#handle(task, workMs, results));
+  }
+
+  /** Records a call that never ends. */
+  hang(task: Task): void {
+    void this.#call([task], undefined, () => new Promise(() => this.#start(task)));
   }
 
   handleBatch(tasks: readonly Task[], batch: BatchCall): Promise<void> {
@@ -187,7 +193,7 @@ export class JobHandler {
     await send(attempt.job);
   }
 
-  #start({ text, messageId, properties }: Task): Attempt {
+  #start({ text, messageId, properties, told }: Task): Attempt {
     const { history, plan, nowMs, simulation } = this.#world;
     const worker = this.#worker;
     const job = history.jobs[Number.parseInt(text, 10)];
@@ -207,6 +213,7 @@ export class JobHandler {
       retries: Number(properties.RECONSUMETIMES ?? 0),
       startMs: nowMs,
       startedInDrain: worker.drain !== undefined,
+      told,
       endMs: NEVER,
       writtenMs: NEVER,
       outcome: "running",

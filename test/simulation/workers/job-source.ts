@@ -8,8 +8,9 @@ import {
 } from "@pulsewire/client";
 import { sleep } from "../producing.ts";
 import { payloadOf } from "./job-handler.ts";
+import { queueOf } from "./queue/queue-plan.ts";
 import { entryName, type Job } from "./worker-history.ts";
-import { DEAD_TOPIC, RESULT_TOPIC, TOPIC, type WorkerPlan } from "./worker-plan.ts";
+import { deadTopicOf, RESULT_TOPIC, TOPIC, type WorkerPlan } from "./worker-plan.ts";
 import { KEYS, type WorkerWorld } from "./worker-world.ts";
 
 /** Number of bursts in which the jobs after the backlog are sent. */
@@ -29,6 +30,15 @@ export class JobSource {
     if (maxRedeliverCount !== undefined && trouble !== "dead-letter topic") await collectLetters(world, client);
     if (world.plan.transactional) await collectResults(world, client);
     const { payloadBytes, defined } = world.plan;
+    if (world.plan.queue) {
+      const queue = queueOf(world.plan);
+      const foreign = await client.createProducer({ topic: TOPIC, ...producerOptionsOf(world.plan) });
+      return new JobSource(world, ({ id, isBatched, delayMs }) =>
+        isBatched
+          ? foreign.send({ data: payloadOf(id, payloadBytes) })
+          : client.send(queue, payloadOf(id, payloadBytes), delayMs ? { deliverAfterMs: delayMs } : {}),
+      );
+    }
     if (defined) {
       const jobs = definitionOf(world);
       return new JobSource(world, ({ id }) => client.send(jobs, payloadOf(id, payloadBytes)));
@@ -112,7 +122,7 @@ async function collectResults({ history }: WorkerWorld, client: PulsarClient): P
 export async function collectLetters(world: WorkerWorld, client: PulsarClient): Promise<void> {
   const seen = new Set<string>();
   await client.subscribe({
-    topic: DEAD_TOPIC,
+    topic: deadTopicOf(world.plan),
     subscription: "inspection",
     initialPosition: "Earliest",
     cryptoKeyReader: KEYS,

@@ -1,8 +1,9 @@
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import type { Random } from "@pulsewire/runtime";
 import { FaultInjector } from "../fault-injector.ts";
+import type { PlannedStorage } from "../plan.ts";
 import { sleep } from "../producing.ts";
-import { KEEP_ALL } from "../read-log.ts";
+import { KEEP_ALL, readLog } from "../read-log.ts";
 import { playSeed, type SeedOptions, type SeedResult } from "../seed-runner.ts";
 import { type SimulatedClusterOptions, startSimulatedCluster } from "../simulated-cluster.ts";
 import { TransientTopics } from "../transient-topics.ts";
@@ -10,6 +11,7 @@ import { checkWorkers } from "./checkers/check-workers.ts";
 import { Fleet } from "./fleet.ts";
 import { collectLetters, JobSource } from "./job-source.ts";
 import { dueJobs, openJobs, poisonJobs } from "./job-states.ts";
+import { drawQueueJobs, drawQueuePlan, MARKS_TOPIC, runsQueue } from "./queue/queue-plan.ts";
 import { type WorkerFaultContext, workerFaultsOf } from "./worker-faults.ts";
 import { createHistory, type Incident, NEVER } from "./worker-history.ts";
 import {
@@ -21,7 +23,8 @@ import {
   lacksBatchIndexes,
   partitionsOf,
   RETRY_TOPIC,
-  SUBSCRIPTION,
+  retryTopicOf,
+  subscriptionOf,
   TOPIC,
   type WorkerPlan,
 } from "./worker-plan.ts";
@@ -42,15 +45,23 @@ export interface WorkerSeedResult extends SeedResult<WorkerPlan> {
   deadLetters: number;
 }
 
+export interface WorkerSeedOptions extends SeedOptions<WorkerPlan> {
+  /** Whether the workers share a queue. Default: the seed decides. */
+  isQueue?: boolean;
+  /** Where the bookie of a queue stores its entries. Default: drawn. */
+  storage?: PlannedStorage;
+}
+
 /** Runs a seed with workers that share a subscription under random faults, and then the checkers. */
-export function runWorkerSeed(options: SeedOptions<WorkerPlan>): Promise<WorkerSeedResult> {
-  const { seed, onLine } = options;
+export function runWorkerSeed(options: WorkerSeedOptions): Promise<WorkerSeedResult> {
+  const { seed, onLine, isQueue = runsQueue(seed), storage } = options;
   return playSeed(options, {
     stream: "worker plan",
-    drawPlan: drawWorkerPlan,
+    drawPlan: isQueue ? (random) => drawQueuePlan(random, storage) : drawWorkerPlan,
     async start(plan, random) {
-      const simulated = await startSimulatedCluster({ seed, ...clusterOf(plan), trace: { onLine } });
-      const history = createHistory(plan, drawJobs(random.fork("jobs"), plan));
+      const disks = plan.queue?.onDisks ? { disks: random.fork("bookie disks") } : {};
+      const simulated = await startSimulatedCluster({ seed, ...clusterOf(plan), ...disks, trace: { onLine } });
+      const history = createHistory(plan, (isQueue ? drawQueueJobs : drawJobs)(random.fork("jobs"), plan));
       const run = new WorkerRun(new WorkerWorld(simulated, history), random.fork("faults"));
       return {
         simulation: simulated.simulation,
@@ -78,8 +89,8 @@ function clusterOf(plan: WorkerPlan): Omit<SimulatedClusterOptions, "seed"> {
     transactionCoordinatorEnabled: true,
     systemTopicEnabled: true,
     acknowledgmentAtBatchIndexLevelEnabled: !lacksBatchIndexes(plan),
-    // The checkers assume that no retry is early.
-    isDelayedDeliveryDeliverAtTimeStrict: true,
+    // The checkers assume that no retry is early. A queue has to see to that itself.
+    ...(plan.queue ? {} : { isDelayedDeliveryDeliverAtTimeStrict: true }),
   };
   return {
     cluster: { brokers, bookies: 1, ensembleSize: 1, writeQuorum: 1, ackQuorum: 1, settings },
@@ -104,7 +115,7 @@ class WorkerRun {
       serviceUrl: world.simulated.cluster.adminUrl,
       runtime: world.runtimeFor("operator"),
     });
-    this.#topics = [...partitionsOf(world.plan), ...(world.plan.retryEnable ? [RETRY_TOPIC] : [])];
+    this.#topics = [...partitionsOf(world.plan), ...(world.plan.retryEnable ? [retryTopicOf(world.plan)] : [])];
   }
 
   async go(durationMs: number): Promise<void> {
@@ -134,14 +145,23 @@ class WorkerRun {
     await this.#settle();
     monitor?.cancel();
     await simulation.finish(this.#fleet.drain());
+    if (plan.queue)
+      this.#world.history.markWrites = (await readLog(simulation, simulated.client("marks"), MARKS_TOPIC)).length;
     await simulated.close();
   }
 
   async #createTopic(): Promise<void> {
-    const { partitions } = this.#world.plan;
+    const { plan } = this.#world;
+    const { partitions } = plan;
     const { topics, subscriptions } = this.#admin;
     await (partitions > 0 ? topics.createPartitioned(TOPIC, partitions) : topics.create(TOPIC));
-    await subscriptions.create(TOPIC, SUBSCRIPTION, "earliest");
+    await subscriptions.create(TOPIC, subscriptionOf(plan), "earliest");
+    if (!plan.queue) return;
+    for (const topic of [retryTopicOf(plan), MARKS_TOPIC]) await topics.create(topic);
+    await subscriptions.create(retryTopicOf(plan), subscriptionOf(plan), "earliest");
+    // The threshold is lower than that of `pulsewire apply`, so that short runs have a compaction too.
+    await topics.setPolicy(MARKS_TOPIC, "compactionThreshold", 1_000);
+    await topics.setPolicy(MARKS_TOPIC, "deduplicationEnabled", false);
   }
 
   async #forbidNewTopics(): Promise<void> {
@@ -186,7 +206,7 @@ class WorkerRun {
       random: this.#random,
       everyMs: plan.faultEveryMs,
       clients: [],
-      topics: this.#topics,
+      topics: plan.queue ? [...this.#topics, MARKS_TOPIC] : this.#topics,
       transactional: false,
       down: new Set(),
       crashes: { count: 0 },
@@ -194,7 +214,7 @@ class WorkerRun {
       zones: 1,
       mayHarm: false,
       harmed: undefined,
-      disks: undefined,
+      disks: simulated.disks,
       objects: undefined,
       world: this.#world,
       fleet: this.#fleet,
@@ -257,6 +277,9 @@ class WorkerRun {
   async #backlog(): Promise<number> {
     const reading = Promise.all(this.#topics.map((topic) => this.#admin.topics.stats(topic)));
     const stats = await this.#world.simulation.finish(reading);
-    return stats.reduce((sum, { subscriptions }) => sum + (subscriptions[SUBSCRIPTION]?.msgBacklog ?? 0), 0);
+    return stats.reduce(
+      (sum, { subscriptions }) => sum + (subscriptions[subscriptionOf(this.#world.plan)]?.msgBacklog ?? 0),
+      0,
+    );
   }
 }

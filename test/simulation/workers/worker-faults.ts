@@ -7,7 +7,7 @@ import { sleep } from "../producing.ts";
 import { ClientWorker } from "./client-worker.ts";
 import type { Fleet } from "./fleet.ts";
 import { NEVER } from "./worker-history.ts";
-import { type FaultName, partitionsOf, SUBSCRIPTION, TOPIC } from "./worker-plan.ts";
+import { type FaultName, partitionsOf, subscriptionOf, TOPIC } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
 /** Time in ms until both ends have noticed a silent connection: a little more than two keep-alive intervals. */
@@ -56,13 +56,20 @@ const FAULTS: Readonly<Record<FaultName, WorkerFault>> = {
   workerCloses: ({ fleet, random }) => fleet.replace(random, (worker) => worker.stop("close")),
   workerCrashes: async ({ fleet, random, world, simulation }, durationMs) => {
     const silent = random.float() < 0.1;
-    await fleet.replace(random, async ({ record: { name } }) => {
-      world.note(`${name} crashes${silent ? " silently" : ""}`, "disruption", silent ? SILENCE_MS : 0);
-      simulation.crash(name, { silent });
+    await fleet.replace(random, async (worker) => {
+      world.note(`${worker.record.name} crashes${silent ? " silently" : ""}`, "disruption", silent ? SILENCE_MS : 0);
+      worker.kill(silent);
       await sleep(simulation.clock, durationMs);
     });
     if (silent) await sleep(simulation.clock, SILENCE_MS);
   },
+  workerKilledInDrain: ({ fleet, random, world, simulation }, durationMs) =>
+    fleet.replace(random, async (worker) => {
+      const stopping = worker.stop(pick(random, ["drain", "drain", "close"] as const));
+      await Promise.race([stopping, sleep(simulation.clock, durationMs / 4)]);
+      if (worker.record.killedMs === NEVER) world.note(`${worker.record.name} crashes`, "disruption");
+      worker.kill();
+    }),
   workerPaused: ({ fleet, random, world, simulation }, durationMs) =>
     fleet.disturb(random, async ({ record: { name } }) => {
       world.note(`${name} is suspended`, "disruption", durationMs);
@@ -87,20 +94,20 @@ const FAULTS: Readonly<Record<FaultName, WorkerFault>> = {
   backlogCleared: (context) => {
     const { world, admin } = context;
     world.note("the operator clears the backlog", "none");
-    return remove(context, world.nowMs, 0, admin.subscriptions.skipAll(TOPIC, SUBSCRIPTION));
+    return remove(context, world.nowMs, 0, admin.subscriptions.skipAll(TOPIC, subscriptionOf(world.plan)));
   },
   messagesSkipped: (context) => {
     const { world, admin, random } = context;
     const count = 1 + random.integer(10);
     const topic = pick(random, partitionsOf(world.plan));
     world.note(`the operator skips ${count} entries of ${topic}`, "none");
-    return remove(context, 0, 0, admin.subscriptions.skip(topic, SUBSCRIPTION, count));
+    return remove(context, 0, 0, admin.subscriptions.skip(topic, subscriptionOf(world.plan), count));
   },
   messagesExpired: (context) => {
     const { world, admin, random } = context;
     const seconds = 1 + random.integer(5);
     world.note(`the operator expires messages older than ${seconds} s`, "none");
-    const expiring = admin.subscriptions.expireMessages(TOPIC, SUBSCRIPTION, seconds);
+    const expiring = admin.subscriptions.expireMessages(TOPIC, subscriptionOf(world.plan), seconds);
     return remove(context, world.nowMs - seconds * 1000 - 1, seconds * 1000, expiring);
   },
   cursorReset: (context) => {
@@ -111,14 +118,14 @@ const FAULTS: Readonly<Record<FaultName, WorkerFault>> = {
         context,
         toMs - 1,
         world.nowMs - toMs,
-        admin.subscriptions.resetCursor(TOPIC, SUBSCRIPTION, world.epochMs + toMs),
+        admin.subscriptions.resetCursor(TOPIC, subscriptionOf(world.plan), world.epochMs + toMs),
       ),
     );
   },
   cursorRewound: (context) => {
     const { world, admin } = context;
     return world.during("the operator resets the cursor to the start", "disruption", () =>
-      unlessCrashed(context, admin.subscriptions.resetCursor(TOPIC, SUBSCRIPTION, world.epochMs)),
+      unlessCrashed(context, admin.subscriptions.resetCursor(TOPIC, subscriptionOf(world.plan), world.epochMs)),
     );
   },
   workerSeeks: ({ fleet, random, world }) =>
@@ -132,6 +139,8 @@ const FAULTS: Readonly<Record<FaultName, WorkerFault>> = {
     }),
   topicUnloaded: ofCluster("topicUnloaded"),
   topicMoved: ofCluster("topicMoved"),
+  namespaceUnloaded: ofCluster("namespaceUnloaded"),
+  powerCut: ofCluster("powerCut"),
   brokerCrashed: ofCluster("brokerCrashed"),
   connectionsCut: ofCluster("connectionsCut"),
   clientCutOff: ofCluster("clientCutOff"),

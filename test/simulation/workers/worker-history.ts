@@ -17,6 +17,12 @@ export interface Copy {
   readonly arrivedMs: number;
   readonly attachment: Attachment;
   readonly redeliveryCount: number;
+  /** The time before which it must not start, if it has one. */
+  readonly dueMs?: number | undefined;
+  /** The id of its job, in a queue. A batch has `NaN`. */
+  readonly jobId?: number | undefined;
+  /** When the worker asked the broker to take it back. */
+  returnedMs?: number;
 }
 
 /** One request that acknowledges messages in a transaction. */
@@ -50,6 +56,10 @@ export interface WorkerRecord {
   drain?: Drain;
   /** When it began to stop, or crashed. */
   stoppedMs: number;
+  /** When its process ended without a further byte. */
+  killedMs: number;
+  /** When it had subscribed. */
+  joinedMs: number;
   /** When it first met the trouble of the plan. */
   troubledMs: number;
   /** When the key store or the registry first served it again after that. */
@@ -116,6 +126,8 @@ export interface Attempt {
   readonly retries: number;
   readonly startMs: number;
   readonly startedInDrain: boolean;
+  /** What the context of `run` has said. */
+  readonly told?: { readonly attempt: number; readonly isLastAttempt: boolean } | undefined;
   endMs: number;
   /** The name of the transaction that acknowledges its write, if any. */
   transaction?: string;
@@ -178,6 +190,8 @@ export interface WorkerHistory {
   readonly removals: Removal[];
   /** The trouble of the plan, once it has begun. */
   trouble?: Incident;
+  /** Number of messages in the topic with which a queue counts crashes. */
+  markWrites?: number;
   /** The jobs that made no progress beside poison messages, and the keys that `health()` named at that time. */
   stall?: { readonly atMs: number; readonly jobs: readonly Job[]; readonly blockedKeys: readonly string[] };
   /** What the brokers, the receiver queues and `health()` contain at the end. */

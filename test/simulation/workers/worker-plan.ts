@@ -41,7 +41,9 @@ const CLUSTER_FAULTS = [
   "clientCutOff",
   "connectionsStalled",
 ] as const;
-const FAULTS = [...DEPLOYMENT_FAULTS, ...WORKER_FAULTS, ...OPERATOR_FAULTS, ...CLUSTER_FAULTS] as const;
+/** Only the plans of queues have these. */
+export const QUEUE_FAULTS = ["workerKilledInDrain", "namespaceUnloaded", "powerCut"] as const;
+export const FAULTS = [...DEPLOYMENT_FAULTS, ...WORKER_FAULTS, ...OPERATOR_FAULTS, ...CLUSTER_FAULTS] as const;
 
 /** How a handler learns that its database is down. Only `unavailable` tells the client. */
 export const DATABASE_TROUBLES = ["unavailable", "errors", "timeouts"] as const;
@@ -61,6 +63,7 @@ export type FaultName = (
   | typeof OPERATOR_FAULTS
   | typeof REWIND_FAULTS
   | typeof CLUSTER_FAULTS
+  | typeof QUEUE_FAULTS
 )[number];
 
 /** What a seed determines. An option of the client that is `undefined` keeps its default. */
@@ -127,6 +130,21 @@ export interface WorkerPlan {
   /** The duration of a probe. With 0, it is synchronous. */
   probeMs?: number;
   probeTimeoutMs?: number | undefined;
+  /** Set if the application uses `defineQueue`. `ackTimeoutMs` is then its `handlerTimeoutMs`. */
+  queue?: QueueChoices;
+}
+
+export interface QueueChoices {
+  readonly profile: string;
+  /** Each new worker takes the next of these. */
+  readonly concurrencies: readonly number[];
+  /** Each job draws its delay from these. */
+  readonly delaysMs: readonly number[];
+  /** Share of the jobs that come from a producer with batches. */
+  readonly batchedShare: number;
+  /** Number of jobs that crash their worker. */
+  readonly crashing: number;
+  readonly onDisks: boolean;
 }
 
 /** A message, and what its handler does. */
@@ -142,11 +160,19 @@ export interface JobPlan {
   /** Whether its errors are final. */
   readonly isFinal: boolean;
   readonly workMs: number;
+  // Only the jobs of a queue have these three.
+  readonly delayMs?: number;
+  readonly isBatched?: boolean;
+  /** Whether it crashes its worker after `workMs`. */
+  readonly crashes?: boolean;
 }
 
 /** The number of failures of a poison message. */
 export const ALWAYS: number = Number.POSITIVE_INFINITY;
 
+export const subscriptionOf = ({ queue }: WorkerPlan): string => (queue ? "workers" : SUBSCRIPTION);
+export const retryTopicOf = ({ queue }: WorkerPlan): string => (queue ? `${TOPIC}-workers-RETRY` : RETRY_TOPIC);
+export const deadTopicOf = ({ queue }: WorkerPlan): string => (queue ? `${TOPIC}-workers-DLQ` : DEAD_TOPIC);
 export const isShared = ({ type }: Pick<WorkerPlan, "type">): boolean => type === "Shared" || type === "Key_Shared";
 /** Returns whether the brokers behave as Pulsar up to 4.0. */
 export const isOldPulsar = ({ pulsarVersion }: WorkerPlan): boolean =>

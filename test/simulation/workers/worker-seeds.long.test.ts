@@ -10,3 +10,13 @@ test.each(firstOf(SEEDS, 6))("seed %d gives the same run twice with a fleet of w
   expect(first.failures).toEqual([]);
   expect(again).toEqual(first);
 });
+
+/** Crashing jobs, kills during drains, unloads, mixed faults, turns, and a busy worker. */
+const QUEUE_SEEDS = [20, 9, 4, 12, 143, 6];
+
+test.each(firstOf(QUEUE_SEEDS, 4))("seed %d gives the same run twice with a queue", async (seed) => {
+  const first = await runWorkerSeed({ seed, seconds: 10, isQueue: true });
+  const again = await runWorkerSeed({ seed, seconds: 10, isQueue: true });
+  expect(first.failures).toEqual([]);
+  expect(again).toEqual(first);
+});

@@ -32,6 +32,8 @@ export abstract class Worker {
       queuedMessagesMax: 0,
       frozenMs: NEVER,
       stoppedMs: NEVER,
+      killedMs: NEVER,
+      joinedMs: NEVER,
       troubledMs: NEVER,
       servedMs: NEVER,
       calls: [],
@@ -64,6 +66,13 @@ export abstract class Worker {
     this.state = "stopped";
   }
 
+  /** Ends the process. With `silent`, its connections hang. */
+  kill(silent = false): void {
+    if (this.record.killedMs < NEVER) return;
+    this.record.killedMs = this.world.nowMs;
+    this.world.simulation.crash(this.record.name, { silent });
+  }
+
   protected abstract consume(): Promise<void>;
   protected abstract drain(): Promise<void>;
   protected abstract close(): Promise<void>;
@@ -74,7 +83,9 @@ export abstract class Worker {
     return this.world.during(`${name} joins with ${way}`, "handover", async () => {
       for (;;) {
         try {
-          return await subscribe();
+          const consumer = await subscribe();
+          this.record.joinedMs = this.world.nowMs;
+          return consumer;
         } catch (error) {
           if (this.state !== "open") throw error;
           this.record.failedJoinsMs.push(this.world.nowMs);

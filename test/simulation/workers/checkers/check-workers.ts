@@ -1,5 +1,14 @@
 import type { AllowanceCounter } from "../../allowance-counter.ts";
 import { optionsLine } from "../../plan-lines.ts";
+import {
+  attemptsRiseByOne,
+  drainWaitsForJobs,
+  longCallsAreQuiet,
+  noJobStartsEarly,
+  runningJobIsNotStarted,
+} from "../queue/call-checkers.ts";
+import { crashesAreCounted, marksAreFew, onlyCrashesCount } from "../queue/crash-checkers.ts";
+import { freeSlotsGetJobs, jobsDoNotBounce, noJobWaitsInWorker, topicsTakeTurns } from "../queue/slot-checkers.ts";
 import type { WorkerHistory } from "../worker-history.ts";
 import { drainFinishes, drainStartsNothing, successIsFinal } from "./drain-checkers.ts";
 import type { Checker } from "./evidence.ts";
@@ -81,9 +90,30 @@ const AT_THE_END: Readonly<Record<string, Checker>> = {
   calmCountsAreExact,
 };
 
+const OF_QUEUES: Readonly<Record<string, Checker>> = {
+  workersSurvive,
+  drainStartsNothing,
+  successIsFinal,
+  noJobWaitsInWorker,
+  freeSlotsGetJobs,
+  jobsDoNotBounce,
+  topicsTakeTurns,
+  attemptsRiseByOne,
+  noJobStartsEarly,
+  crashesAreCounted,
+  onlyCrashesCount,
+  marksAreFew,
+  runningJobIsNotStarted,
+  longCallsAreQuiet,
+  drainWaitsForJobs,
+};
+
 /** Returns the first violation of each checker with its timeline, followed by the plan if the run has failed. */
 export function checkWorkers(history: WorkerHistory, isSettled: boolean, counter: AllowanceCounter): string[] {
-  const checkers = isSettled ? { ...AT_ANY_TIME, ...AT_THE_END } : AT_ANY_TIME;
+  const [atAnyTime, atTheEnd] = history.plan.queue
+    ? [OF_QUEUES, { everyJobEnds, nothingIsLeft }]
+    : [AT_ANY_TIME, AT_THE_END];
+  const checkers: Readonly<Record<string, Checker>> = isSettled ? { ...atAnyTime, ...atTheEnd } : atAnyTime;
   const failures = Object.entries(checkers).flatMap(([name, checker]) => {
     const [first, ...others] = counter.judge((allows) => checker(history, allows));
     if (first === undefined) return [];
@@ -91,5 +121,7 @@ export function checkWorkers(history: WorkerHistory, isSettled: boolean, counter
     const timeline = first.jobs === undefined ? [] : timelineOf(history, first.jobs, first.atMs);
     return [[`${name}: ${first.text}${more}`, ...timeline].join("\n    ")];
   });
-  return failures.length > 0 || !isSettled ? [...failures, `plan ${optionsLine(history.plan)}`] : [];
+  return failures.length > 0 || !isSettled
+    ? [...failures, `plan ${optionsLine({ ...history.plan, ...history.plan.queue, queue: undefined })}`]
+    : [];
 }

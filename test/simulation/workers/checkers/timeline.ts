@@ -27,8 +27,9 @@ function* probesAfter(jobs: readonly Job[]): Iterable<Line> {
 function* arrivalsOf({ workers }: WorkerHistory, jobs: readonly Job[]): Iterable<Line> {
   for (const entry of new Set(jobs.flatMap((job) => [job, ...job.attempts]).map((one) => one.entry))) {
     for (const { name, copies } of workers) {
-      for (const { arrivedMs, redeliveryCount } of copies.get(entry) ?? []) {
+      for (const { arrivedMs, redeliveryCount, returnedMs } of copies.get(entry) ?? []) {
         yield [arrivedMs, `${name} gets ${entry} with redelivery count ${redeliveryCount}`];
+        if (returnedMs !== undefined) yield [returnedMs, `${name} returns ${entry}`];
       }
     }
   }

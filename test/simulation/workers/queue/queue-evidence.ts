@@ -1,0 +1,64 @@
+import { ACKNOWLEDGING_MS, copiesAt, hasFailed } from "../checkers/evidence.ts";
+import {
+  type Attempt,
+  type Copy,
+  type Incident,
+  NEVER,
+  type WorkerHistory,
+  type WorkerRecord,
+} from "../worker-history.ts";
+
+/** Time in ms in which clients are back after a fault, besides a pause that can be as long as the fault was. */
+const RECONNECTING_MS = 2_000;
+/** The same for faults after which a request or a connection has to time out first. */
+const TIMING_OUT_MS = 35_000;
+
+/** Returns whether a fault of the cluster, the network or the operator affects a period. The end of a process is none. */
+export function isDisturbed({ incidents }: WorkerHistory, fromMs: number, untilMs: number): boolean {
+  const overMs = (one: Incident): number =>
+    2 * one.untilMs -
+    one.fromMs +
+    (/brokerCrashed|clientCutOff|powerCut/.test(one.what) ? TIMING_OUT_MS : RECONNECTING_MS);
+  return incidents.some(
+    (one) =>
+      one.effect === "disruption" &&
+      one.fromMs <= untilMs + ACKNOWLEDGING_MS &&
+      (one.untilMs === NEVER || overMs(one) >= fromMs) &&
+      !/ (crashes|closes)$/.test(one.what),
+  );
+}
+
+/** Returns when an attempt gave up its slot: at its end, at its time limit, or with its process. */
+export function freedMs({ endMs, call, worker }: Attempt): number {
+  return Math.min(endMs, call.expiresMs, worker.killedMs);
+}
+
+/** Returns whether an attempt has thrown, has rejected its job, or has exceeded its time limit. */
+export function isFailure(attempt: Attempt): boolean {
+  const { endMs, call, worker } = attempt;
+  return (hasFailed(attempt) && endMs < NEVER) || call.expiresMs <= Math.min(endMs, worker.killedMs);
+}
+
+export const isBatch = ({ jobId }: Copy): boolean => Number.isNaN(jobId);
+
+export function attemptsOf({ attempts }: WorkerHistory, worker: WorkerRecord): Attempt[] {
+  return attempts.filter((one) => one.worker === worker);
+}
+
+/** Returns the workers that have died up to a time, and could not tell the others before that they had left an entry. */
+export function diedWith(history: WorkerHistory, entry: string, untilMs: number): WorkerRecord[] {
+  return history.workers.filter((worker) => {
+    const { killedMs, stoppedMs, calls } = worker;
+    const copy = killedMs <= untilMs ? copiesAt(worker, entry, killedMs).at(-1) : undefined;
+    if (copy === undefined) return false;
+    const own = calls.filter(({ entries }) => entries.includes(entry));
+    const endMs = own.length === 0 || isBatch(copy) ? NEVER : Math.max(...own.map((call) => call.endMs));
+    const leftMs = Math.min(stoppedMs, copy.attachment.lostMs, copy.returnedMs ?? NEVER, endMs);
+    return killedMs - leftMs < ACKNOWLEDGING_MS || isDisturbed(history, leftMs, leftMs);
+  });
+}
+
+/** Returns whether a job can have to run alone. */
+export function isSuspect(history: WorkerHistory, entry: string, atMs: number): boolean {
+  return diedWith(history, entry, atMs).length >= 2;
+}

@@ -1,0 +1,177 @@
+import type { Allows } from "../../allowance-counter.ts";
+import { ACKNOWLEDGING_MS, pairs, type Violation, violationBy } from "../checkers/evidence.ts";
+import { mayBeRemoved } from "../job-states.ts";
+import { type Attempt, type Copy, type Job, NEVER, type WorkerHistory, type WorkerRecord } from "../worker-history.ts";
+import { attemptsOf, freedMs, isBatch, isDisturbed, isFailure, isSuspect } from "./queue-evidence.ts";
+import { concurrencyOf, retryDelayMs } from "./queue-plan.ts";
+
+/** Time in ms after which a job waits long. A broker looks for due jobs once a second. */
+const LONG_MS = 1_500;
+/** Time in ms for which a job waits at most for its mark, and for other workers to withdraw theirs. */
+const MARKING_MS = 3_000;
+
+/** Time in ms in which a worker notices that it no longer runs a job that it has got once more. */
+const TWIN_MS = 1_000;
+
+type Period = readonly [fromMs: number, untilMs: number];
+
+/**
+ * A worker starts or returns a job as soon as it is due, and runs no more jobs than it has slots. Only the jobs of a batch
+ * stay, and a job that waits for its mark or has to run alone.
+ */
+export function* noJobWaitsInWorker(history: WorkerHistory): Iterable<Violation> {
+  const { plan, jobs, incidents } = history;
+  for (const worker of history.workers) {
+    const { name } = worker;
+    const attempts = attemptsOf(history, worker);
+    const runningAt = (ms: number): number => attempts.filter((one) => one.startMs <= ms && freedMs(one) > ms).length;
+    for (const one of attempts)
+      if (runningAt(one.startMs) > concurrencyOf(plan, name)) yield violationBy(one, "without a free slot");
+    for (const { entry, copy, period } of staysIn(history, worker)) {
+      const [fromMs, untilMs] = period;
+      if (untilMs - fromMs <= (isDisturbed(history, fromMs, untilMs) ? MARKING_MS : 0) + ACKNOWLEDGING_MS) continue;
+      const isSuspended = incidents.some(
+        (one) => one.what === `${name} is suspended` && one.fromMs < untilMs && one.untilMs > fromMs,
+      );
+      if (isSuspended || isBatch(copy) || mayBeRemoved(history, jobs[copy.jobId ?? 0] as Job)) continue;
+      if (isSuspect(history, entry, untilMs) && worker.stoppedMs >= untilMs - ACKNOWLEDGING_MS) continue;
+      const text = `${name} keeps ${entry} from ${copy.arrivedMs.toFixed(0)} to ${untilMs.toFixed(0)} ms`;
+      yield { text, jobs: jobs.filter(({ id }) => id === copy.jobId), atMs: untilMs };
+    }
+  }
+}
+
+/** Yields the time for which each due copy has waited in a worker. A copy of a job that it has started does not wait. */
+function* staysIn(
+  history: WorkerHistory,
+  worker: WorkerRecord,
+): Iterable<{ entry: string; copy: Copy; period: Period }> {
+  for (const [entry, copies] of worker.copies) {
+    for (const copy of copies) {
+      const { arrivedMs, dueMs = 0, returnedMs = NEVER, attachment, jobId = 0 } = copy;
+      const jobs = isBatch(copy) ? history.jobs.filter((job) => job.entry === entry) : [history.jobs[jobId] as Job];
+      const own = jobs.flatMap(({ attempts }) => attempts).filter((one) => one.worker === worker);
+      const startMsOf = (job: Job): number =>
+        Math.min(
+          own.find((one) => one.job === job && one.entry === entry)?.startMs ?? NEVER,
+          job.letters.find(({ atMs }) => atMs >= arrivedMs)?.atMs ?? NEVER,
+        );
+      const untilMs = Math.min(Math.max(...jobs.map(startMsOf)), returnedMs, attachment.lostMs, worker.killedMs);
+      // The retry letter of a job that two workers have had can meet the other call.
+      const twins = isBatch(copy)
+        ? []
+        : own.filter((one) => one.entry !== entry && one.startMs < untilMs && freedMs(one) > arrivedMs);
+      yield {
+        entry,
+        copy,
+        period: [Math.max(arrivedMs, dueMs, ...twins.map((one) => freedMs(one) + TWIN_MS)), untilMs],
+      };
+    }
+  }
+}
+
+/** No job waits long while a healthy worker has a free slot. */
+export function* freeSlotsGetJobs(history: WorkerHistory): Iterable<Violation> {
+  const waits = waitsOf(history);
+  for (const worker of history.workers) {
+    for (const [freeMs, busyMs] of freePeriodsOf(history, worker)) {
+      for (const { job, period } of waits) {
+        const untilMs = Math.min(busyMs, period[1]);
+        let atMs = Math.max(freeMs, period[0]) + LONG_MS;
+        while (atMs < untilMs && isDisturbed(history, atMs - LONG_MS, atMs)) atMs += LONG_MS;
+        if (atMs >= untilMs) continue;
+        yield {
+          text: `job ${job.id} waits at ${atMs.toFixed(0)} ms, although ${worker.name} has a free slot`,
+          jobs: [job],
+        };
+      }
+    }
+  }
+}
+
+/** Returns the periods in which the jobs were due, and any worker could have started them. */
+function waitsOf(history: WorkerHistory): { job: Job; next: Attempt; period: Period }[] {
+  const dueAfter = (last: Attempt): number =>
+    freedMs(last) + (isFailure(last) ? retryDelayMs(history.plan, last.retries + 1) : 0);
+  return history.jobs.flatMap((job) =>
+    job.attempts.flatMap((next, i) => {
+      if (mayBeRemoved(history, job) || (job.isBatched && next.retries === 0)) return [];
+      if (isSuspect(history, next.entry, next.startMs)) return [];
+      // An operator can bring a finished job back.
+      if (job.letters.some(({ atMs }) => atMs < next.startMs)) return [];
+      if (job.attempts.slice(0, i).some(({ writtenMs }) => writtenMs < NEVER)) return [];
+      const dueMs = Math.max(job.storedMs + (job.delayMs ?? 0), ...job.attempts.slice(0, i).map(dueAfter));
+      return [{ job, next, period: [dueMs, next.startMs] as const }];
+    }),
+  );
+}
+
+/** Returns the long periods in which a worker has had a free slot, and neither a pause nor a job that has to run alone. */
+function freePeriodsOf(history: WorkerHistory, worker: WorkerRecord): Period[] {
+  const slots = concurrencyOf(history.plan, worker.name);
+  const changes: [atMs: number, by: number][] = [];
+  const take = (count: number, fromMs: number, untilMs: number): void => {
+    if (fromMs <= untilMs) changes.push([fromMs, count], [untilMs, -count]);
+  };
+  take(slots, 0, worker.joinedMs);
+  take(slots, Math.min(worker.stoppedMs, worker.killedMs), NEVER);
+  for (const { what, fromMs, untilMs } of history.incidents)
+    if (what === `${worker.name} pauses its consumer`) take(slots, fromMs, untilMs);
+  for (const one of attemptsOf(history, worker))
+    take(isSuspect(history, one.entry, one.startMs) ? slots : 1, one.startMs, freedMs(one));
+  for (const { entry, period } of staysIn(history, worker))
+    if (isSuspect(history, entry, period[1])) take(slots, ...period);
+  let taken = 0;
+  return pairs(changes.sort(([a], [b]) => a - b))
+    .reduce<[number, number][]>((free, [[fromMs, by], [untilMs]]) => {
+      const wasFree = taken < slots && free.length > 0;
+      taken += by;
+      if (taken >= slots) return free;
+      if (wasFree) (free.at(-1) as [number, number])[1] = untilMs;
+      else free.push([fromMs, untilMs]);
+      return free;
+    }, [])
+    .filter(([fromMs, untilMs]) => untilMs - fromMs > LONG_MS);
+}
+
+/** A worker asks each topic once for each slot that becomes free, so the number of its returns follows that of its jobs. */
+export function* jobsDoNotBounce(history: WorkerHistory): Iterable<Violation> {
+  for (const worker of history.workers) {
+    const { name, calls } = worker;
+    const copies = [...worker.copies.values()].flat();
+    const returns = copies.filter(({ returnedMs }) => returnedMs !== undefined).length;
+    const early = copies.filter(({ arrivedMs, dueMs = 0 }) => arrivedMs < dueMs).length;
+    // A pause, a new attachment and a job that runs alone each free all slots at once.
+    const pauses = history.incidents.filter(({ what }) => what.startsWith(`${name} `)).length;
+    const suspects = [...worker.copies].filter(([entry]) => isSuspect(history, entry, worker.killedMs));
+    const rounds = 1 + pauses + suspects.flatMap(([, own]) => own).length;
+    const returnsMax = 2 * (calls.length + early + rounds * concurrencyOf(history.plan, name));
+    if (returns > returnsMax) yield { text: `${name} returns ${returns} jobs, and starts ${calls.length}`, jobs: [] };
+  }
+}
+
+/** While both topics have a backlog, a worker starts only a few jobs of one of them in a row. */
+export function* topicsTakeTurns(history: WorkerHistory, allows: Allows): Iterable<Violation> {
+  const waits = waitsOf(history);
+  const slots = history.workers.reduce((sum, { name }) => sum + concurrencyOf(history.plan, name), 0);
+  const isRetry = ({ retries }: Attempt): boolean => retries > 0;
+  const passesBacklog = (one: Attempt): boolean =>
+    waits.filter(
+      ({ next, period }) =>
+        isRetry(next) !== isRetry(one) && period[0] + LONG_MS < one.startMs && period[1] > one.startMs,
+    ).length > slots && !isDisturbed(history, one.startMs, one.startMs);
+  for (const worker of history.workers) {
+    const rowMax = 4 + 2 * concurrencyOf(history.plan, worker.name);
+    const early = [...worker.copies.values()].flat().filter(({ arrivedMs, dueMs = 0 }) => arrivedMs < dueMs);
+    let row = 0;
+    for (const [last, one] of pairs(attemptsOf(history, worker))) {
+      const isOtherTurn = ({ attachment, arrivedMs }: Copy): boolean =>
+        attachment !== one.copy.attachment && arrivedMs >= last.startMs && arrivedMs <= one.startMs;
+      if (isRetry(last) !== isRetry(one) || !passesBacklog(one)) row = 0;
+      else if (early.some(isOtherTurn) && allows("earlyJobTakesTurn")) continue;
+      // The jobs of a batch share one turn.
+      else if (last.entry !== one.entry && !(one.job.isBatched && !isRetry(one)) && ++row === rowMax)
+        yield violationBy(one, `after ${row} others of its topic, although the other topic has a backlog`);
+    }
+  }
+}
