@@ -86,12 +86,26 @@ async function runBlocks(name: string, blocks: readonly string[], cluster: Clust
   return printed;
 }
 
+/** Starts the cluster for a page. As `pulsewire dev --topics` would, it sets up the queues that the page's blocks export. */
+async function clusterFor(name: string, blocks: readonly string[]): Promise<AsyncDisposable & { cluster: Cluster }> {
+  const definitions = blocks.filter((code) => /^export const \w+ = defineQueue\(/m.test(code));
+  if (definitions.length === 0) {
+    const cluster = await startCluster({ pitfalls: true });
+    return { cluster, [Symbol.asyncDispose]: () => cluster.close() };
+  }
+  const file = join(import.meta.dirname, `.${name}-topics.ts`);
+  left.push(file);
+  writeFileSync(file, definitions.join("\n"));
+  return startTestCluster({ pitfalls: true, topics: await import(/* @vite-ignore */ pathToFileURL(file).href) });
+}
+
 describe("documentation examples", () => {
   it.each(PAGES)("%s runs without a pitfall", async (page) => {
     const blocks = blocksOf(page);
     const pitfalls = collectPitfalls();
-    await using cluster = await startCluster({ pitfalls: true });
-    const printed = await runBlocks(page.replaceAll("/", "-"), blocks, cluster);
+    const name = page.replaceAll("/", "-");
+    await using started = await clusterFor(name, blocks);
+    const printed = await runBlocks(name, blocks, started.cluster);
     expect(printed.length).toBeGreaterThan(0);
     expect(printed).toEqual(expect.arrayContaining(promisedOutputs(blocks)));
     expect(pitfalls.filter(({ code }) => !SHOWN_PITFALLS[page]?.includes(code))).toEqual([]);

@@ -23,7 +23,13 @@ function testsOf(page: string): string[] {
 
 /** Its test shows a pitfall on purpose. */
 const PITFALLS_PAGE = "docs/guides/pitfalls.md";
-const PAGES = ["packages/server/README.md", "docs/guides/testing.md", "docs/guides/test-setups.md", PITFALLS_PAGE];
+const PAGES = [
+  "packages/server/README.md",
+  "docs/guides/testing.md",
+  "docs/guides/test-setups.md",
+  "docs/guides/job-queues.md",
+  PITFALLS_PAGE,
+];
 const BLOCKS = [
   ...PAGES.flatMap((page) => testsOf(page).map((code, i) => ({ page, block: i + 1, code }))),
   // The README and the start page show a copy of this test.
