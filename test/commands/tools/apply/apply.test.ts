@@ -187,6 +187,19 @@ test(
   { topicLevelPoliciesEnabled: false },
 );
 
+test(
+  "asks for no subscription on a compacted topic of a cluster without topic policies",
+  async ({ apply, admin }) => {
+    await admin.namespaces.setPolicy("public/default", "compactionThreshold", 100_000);
+    const { code, text } = await apply([
+      defineQueue("jobs"),
+      owned("t", { policies: { compactionThreshold: 100_000 } }),
+    ]);
+    expect([code, text]).toEqual([0, expect.not.stringContaining("brokers can delete this topic")]);
+  },
+  { topicLevelPoliciesEnabled: false },
+);
+
 test("only warns if topics with different schemas share a dead-letter topic", async ({ apply }) => {
   const module = (name, schema, deadLetterTopic) => [
     subscribed(owned(name, {}, schema), "s", { deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic } }),

@@ -1,5 +1,5 @@
 // The way through `schema check` and `schema upload` for modules. `module-verdicts.long.test.ts` has all kinds of changes.
-import { defineTopic, jsonSchema } from "@pulsewire/client";
+import { defineQueue, defineTopic, jsonSchema } from "@pulsewire/client";
 import { expect, it } from "vitest";
 import { z } from "zod";
 import "../../../../packages/tools/src/schema/run-schema.ts";
@@ -30,4 +30,11 @@ it("uploads the schema of a module, and then accepts only the changes that its e
     expect(refused).toMatchObject({ code: 1, compatible: false, acceptsProducers: true });
     expect(refused.report.join("\n")).toMatch(/^events in \S+ is incompatible.*event with type "paid".*id/s);
     expect(await schema("upload", { iban, id: z.string() })).toMatchObject({ code: 1, writes: [] });
+  }));
+
+it("checks the jobs of a queue, and none of the topics that the queue brings along", () =>
+  inWorld({}, async ({ command }) => {
+    const jobs = defineQueue("jobs", { schema: jsonSchema(z.object({ id: z.string() })) });
+    const { code, stdout } = await command(["schema", "check", host("shop", { jobs }), "--json"]);
+    expect([code, JSON.parse(stdout).topics]).toMatchObject([0, [{ topic: "persistent://public/default/jobs" }]]);
   }));
