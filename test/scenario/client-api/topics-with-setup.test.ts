@@ -50,6 +50,18 @@ describe.each([
     expect((await topicsOf(t)).some((name) => name.startsWith("mails"))).toBe(true);
   });
 
+  it("creates none of several topics with a setup, wherever it is in the list", async () => {
+    const [first, last] = [owned("first"), owned("last")];
+    await using t = await start({ ...options, topics: [first, last] });
+    for (const topics of [
+      [orders, first],
+      [first, orders, last],
+      [first, last, orders],
+    ])
+      await expect(t.client.subscribe({ topics, subscription: "s", type: "Shared" })).rejects.toMatchObject(MISSING);
+    expect((await topicsOf(t)).filter((name) => name.startsWith("orders"))).toEqual([]);
+  });
+
   it("opens a topic whose partitions the brokers have deleted", async () => {
     await using t = await start({ ...options, topics: [orders] });
     for (const index of [0, 1]) await t.admin.topics.delete(`orders-partition-${index}`);

@@ -145,6 +145,34 @@ describe("without a type", () => {
     expect(await s.after(1000)).toBe("late soon past");
   });
 
+  it.each([0, 1, 2])("message %i of a batch leaves out the delayed messages that it has overtaken", async (index) => {
+    await using s = await start();
+    await s.consumer.batchReceive({ maxNumMessages: 2 });
+    const producer = await s.client.createProducer({ topic });
+    await s.done(Promise.all(["x", "y", "z"].map((text) => producer.send(text))));
+    const batch = await s.consumer.batchReceive({ maxNumMessages: 3 });
+    expect(batch[index].messageId.batchIndex).toBe(index);
+    await s.after(3 * DELAY_MS);
+    await s.consumer.acknowledgeCumulative(batch[index]);
+    await s.consumer.close();
+    void (await s.subscribe({ type: "Exclusive" })).run(s.handle);
+    expect(await s.after(1000)).toBe(["late", "soon", ...["x", "y", "z"].slice(index + 1)].join(" "));
+  });
+
+  it("a cumulative acknowledgement covers what a seek has brought back in order", async () => {
+    await using s = await start();
+    await s.after(DELAY_MS + 1000);
+    await s.client.send(topic, "last");
+    await s.consumer.batchReceive({ maxNumMessages: 4 });
+    await s.done(s.consumer.seek(MessageId.earliest));
+    await s.after(3 * DELAY_MS);
+    const all = await s.consumer.batchReceive({ maxNumMessages: 5 });
+    await s.consumer.acknowledgeCumulative(all.at(-1));
+    await s.consumer.close();
+    void (await s.subscribe({ type: "Exclusive" })).run(s.handle);
+    expect([all.map((one) => one.text()).join(" "), await s.after(1000)]).toEqual(["late soon past now last", ""]);
+  });
+
   it("a later cumulative acknowledgement covers the delayed messages that were received before it", async () => {
     await using s = await start();
     await s.consumer.batchReceive({ maxNumMessages: 2 });

@@ -105,6 +105,12 @@ describe.each(LIBRARIES)("$name", ({ name, build, lacks }) => {
     ["a masked flag", (w) => w.transform(w.boolean, stars), false, ["a"]],
     ["a masked date", (w) => w.transform(w.date, stars), new Date(PIN), ["a"]],
     ["a masked enum symbol", (w) => w.transform(w.enum(["flu", "hiv"]), stars), "hiv", ["a"]],
+    ...[0, 3].map((at) => [
+      `bytes whose byte ${at} is flipped`,
+      (w) => w.transform(w.bytes, (data) => data.map((byte, i) => (i === at ? byte ^ 255 : byte))),
+      new Uint8Array([1, 2, 3, 4]),
+      ["a"],
+    ]),
     ["a hash of bytes", (w) => w.transform(w.bytes, (data) => new Uint8Array(digest(data))), new Uint8Array(32), ["a"]],
     ["euros as cents", (w) => w.transform(w.double, (euros) => euros * 100), PIN, ["a"]],
     ["the opposite flag", (w) => w.transform(w.boolean, (flag) => !flag), true, ["a"]],
