@@ -27,9 +27,9 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("take no turns", "one topic wins every race for a slot", [SLOTS, "this.#beginTurn(source.partition);", ""]),
   defect("count returns", "a job that returns to the broker loses an attempt", [
-    "consuming/engine/loans.ts",
-    "isOwnCount && !this.partition.options.isQueue",
-    "isOwnCount",
+    "consuming/engine/loan-attempt.ts",
+    "options.isQueue ? 0 :",
+    "options.isQueue ? this.message.redeliveryCount :",
   ]),
   defect("trust the broker's delay", "a delayed job starts a second early", [
     "queue/queue-definition.ts",
