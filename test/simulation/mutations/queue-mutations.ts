@@ -32,7 +32,7 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
     "options.isQueue ? this.message.redeliveryCount :",
   ]),
   defect("trust the broker's delay", "a delayed job starts a second early", [
-    "queue/queue-definition.ts",
+    "queue/open-worker.ts",
     "awaitsDelays: true",
     "awaitsDelays: false",
   ]),

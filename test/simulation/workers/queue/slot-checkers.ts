@@ -106,7 +106,10 @@ function waitsOf(history: WorkerHistory): { job: Job; next: Attempt; period: Per
   );
 }
 
-/** Returns the long periods in which a worker has had a free slot, and neither a pause nor a job that has to run alone. */
+/**
+ * Returns the long periods in which a worker has had a free slot, and neither a pause nor a job that has to run alone. Each
+ * call ends a period, because quick jobs end before the next ones arrive.
+ */
 function freePeriodsOf(history: WorkerHistory, worker: WorkerRecord): Period[] {
   const slots = concurrencyOf(history.plan, worker.name);
   const changes: [atMs: number, by: number][] = [];
@@ -122,16 +125,10 @@ function freePeriodsOf(history: WorkerHistory, worker: WorkerRecord): Period[] {
   for (const { entry, period } of staysIn(history, worker))
     if (isSuspect(history, entry, period[1])) take(slots, ...period);
   let taken = 0;
-  return pairs(changes.sort(([a], [b]) => a - b))
-    .reduce<[number, number][]>((free, [[fromMs, by], [untilMs]]) => {
-      const wasFree = taken < slots && free.length > 0;
-      taken += by;
-      if (taken >= slots) return free;
-      if (wasFree) (free.at(-1) as [number, number])[1] = untilMs;
-      else free.push([fromMs, untilMs]);
-      return free;
-    }, [])
-    .filter(([fromMs, untilMs]) => untilMs - fromMs > LONG_MS);
+  return pairs(changes.sort(([a], [b]) => a - b)).flatMap(([[fromMs, by], [untilMs]]): Period[] => {
+    taken += by;
+    return taken < slots && untilMs - fromMs > LONG_MS ? [[fromMs, untilMs]] : [];
+  });
 }
 
 /** A worker asks each topic once for each slot that becomes free, so the number of its returns follows that of its jobs. */
