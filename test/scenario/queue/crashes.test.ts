@@ -97,6 +97,32 @@ describe("a job that has crashed workers", () => {
     expect([calls.slice(2).toSorted(), await marks()]).toEqual([["after0", "after1"], []]);
   });
 
+  it.each(["ends", "is skipped", "loses its worker"])(
+    "runs alone among its client's queues until it %s",
+    async (how) => {
+      const { t, mails, work, send, mark, pass } = await startQueue();
+      const post = (value) => t.client.send(mails, value).then(() => pass());
+      const other = await work({ concurrency: 2 }, mails);
+      await post("longMail");
+      const [suspect] = await send("longSuspect");
+      await mark(suspect, "ab");
+      const { calls, finish, worker } = await work({}, {}, other.client);
+      await pass(5000);
+      await post("later");
+      expect([calls, other.calls]).toEqual([[], ["longMail"]]);
+      if (how === "ends") {
+        await other.finish("longMail");
+        expect([calls, other.calls]).toEqual([["longSuspect"], ["longMail"]]);
+        await finish("longSuspect");
+      } else if (how === "is skipped") {
+        await t.admin.subscriptions.skip("jobs", "workers", 1);
+        await Promise.all([t.admin.topics.unload("jobs"), pass(2000)]);
+      } else await worker.close();
+      await pass(200);
+      expect(other.calls).toEqual(["longMail", "later"]);
+    },
+  );
+
   it("becomes a dead letter after four, whatever its attempts are", async () => {
     const { work, send, mark, marks, pass, dead } = await startQueue({ attempts: 20 });
     const [bomb] = await send("bomb", "good");

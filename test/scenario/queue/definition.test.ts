@@ -41,6 +41,7 @@ describe("defineQueue", () => {
     expect(await Promise.all(["jobs", RETRY, MARKS].map(subscriptionsOf))).toEqual([["workers"], ["workers"], []]);
     expect(await subscriptionsOf("jobs-workers-DLQ")).toHaveLength(1);
     expect(await t.admin.topics.getPolicy(MARKS, "compactionThreshold")).toBe(100_000);
+    expect(await t.admin.topics.getPolicy(MARKS, "deduplicationEnabled")).toBeUndefined();
     expect(await t.admin.topics.getPolicy("jobs", "messageTTL")).toBe(86_400);
   });
 
@@ -82,7 +83,7 @@ describe("defineQueue", () => {
         .map((topic) => topic.split("/").pop())
         .toSorted();
     expect(await matched("jobs.*")).toEqual(["jobs", "jobs-STARTS"]);
-    expect(await matched(".*workers-STARTS")).toEqual([MARKS]);
+    expect(await matched("jobs-.*s-STARTS")).toEqual([MARKS]);
   });
 
   it("closes the reader and the producer of its marks with the worker", async () => {

@@ -5,6 +5,8 @@ import { onTestFinished } from "vitest";
 export const MARKS = "jobs-workers-STARTS";
 export const RETRY = "jobs-workers-RETRY";
 
+const mails = defineQueue("mails", { schema: stringSchema() });
+
 export const names = (prefix: string, length: number): string[] => Array.from({ length }, (_, i) => `${prefix}${i}`);
 
 /**
@@ -13,7 +15,7 @@ export const names = (prefix: string, length: number): string[] => Array.from({ 
  */
 export async function startQueue(options: QueueOptions<string> = {}, cluster: TestClusterOptions = {}) {
   const jobs = defineQueue("jobs", { schema: stringSchema(), ...options });
-  const t = await startTestCluster({ clock: "virtual", network: "memory", topics: [jobs], ...cluster });
+  const t = await startTestCluster({ clock: "virtual", network: "memory", topics: [jobs, mails], ...cluster });
   // Only the test moves the clock, so that a busy machine changes no result.
   t.runtime.clock.pause(true);
   const logs: string[] = [];
@@ -27,10 +29,9 @@ export async function startQueue(options: QueueOptions<string> = {}, cluster: Te
   const pass = (ms = 0) => t.time.advance(ms, { timeoutMs: 0 });
   const read = (topic: string) => t.messages(topic).catch(() => []);
 
-  async function work(run: RunOptions<string> = {}, own: object = {}) {
-    const client = t.createClient({ logger });
+  async function work(run: RunOptions<string> = {}, own: object = {}, client = t.createClient({ logger })) {
     open.push(client);
-    const worker = await client.subscribe({ ...jobs, ...own });
+    const worker = await client.subscribe(own === mails ? mails : { ...jobs, ...own });
     /** Each call as `name`, or as `name#attempt` after the first attempt. The last attempt ends in `!`. */
     const calls: string[] = [];
     const running = new Map<string, PromiseWithResolvers<void> & { signal: AbortSignal }>();
@@ -54,6 +55,7 @@ export async function startQueue(options: QueueOptions<string> = {}, cluster: Te
   return {
     t,
     jobs,
+    mails,
     logs,
     pass,
     /** Waits until a worker has begun a number of calls. One move does not wait for long series of them. */

@@ -57,6 +57,8 @@ export interface ClientContext {
   readonly waits: Waits;
   /** See `turnOf`. */
   turn?: Turn;
+  /** See `crewOf`. */
+  crew?: object;
   readonly pace: FailurePace;
   readonly sends: PendingSends;
   /** The number of operations of transactions so far. It tells which of them the body of a loop can have made. */

@@ -17,7 +17,7 @@ export class TokenBucket {
 
   /** Uses a token. Returns false if none is left. */
   take(): boolean {
-    const nowMs = this.#clock.monotonicMs();
+    const nowMs = Math.floor(this.#clock.monotonicMs());
     if (nowMs - this.#emptyMs < REFILL_MS) return false;
     this.#emptyMs = Math.max(this.#emptyMs, nowMs - this.#size * REFILL_MS) + REFILL_MS;
     return true;
