@@ -192,3 +192,21 @@ describe("time.advance", () => {
     await expect(t.time.advance(1000, options)).rejects.toThrow(text);
   });
 });
+
+it("limits all waits of one move together, and begins again with the next move", async () => {
+  const { t, client } = await start();
+  const consumer = await client.subscribe({ ...JOBS, deadLetterPolicy: undefined });
+  let calls = 0;
+  void consumer.run(async () => {
+    calls++;
+    await sleep(20);
+    throw new Error("no");
+  });
+  await client.send("jobs", "a");
+  // Each call ends well within the limit, and together they would take 100 seconds.
+  await t.time.advance(5_000_000, { timeoutMs: 100 });
+  expect(calls).toBeLessThan(2500);
+  const before = calls;
+  await t.time.advance(3500, ENDLESS);
+  expect(calls - before).toBeGreaterThanOrEqual(3);
+});

@@ -241,7 +241,7 @@ function addTimeRoutes(app: App, { cluster, time, faults }: Controlled): void {
     const { paused, advanceMs = paused === undefined ? undefined : 0 } = body;
     if (paused !== undefined && typeof paused !== "boolean") throw new AdminError(400, "paused must be true or false");
     if (paused !== undefined) time.clock.pause(paused);
-    if (advanceMs !== 0) await time.clock.advance(advanceMs as number);
+    if (advanceMs !== 0) await time.clock.advance(advanceMs as number, { timeoutMs: 0 });
     return c.json(timeJson());
   });
   app.post("/settle", async (c) => {

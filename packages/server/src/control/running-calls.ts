@@ -3,8 +3,8 @@ import type { Clock, ContextStore, ObservedConsumer, ServerRuntime } from "@puls
 /** Real time without the end of a call after which the running calls count as hanging, in ms. */
 const SILENCE_MS = 2000;
 
-/** Longest real time of one wait, in ms. It ends the wait for a consumer that never runs out of work. */
-const WAIT_MS_MAX = 10_000;
+/** Longest real time of all waits of one move, in ms. It ends the wait for a consumer that never runs out of work. */
+export const WAIT_MS_MAX = 10_000;
 
 /** The share of its time that a consumer keeps when its calls are passed. A test can have many calls that hang. */
 const KEPT_SHARE = 0.25;
@@ -69,8 +69,10 @@ export class RunningCalls {
    * Resolves when no call is left to wait for. Passes the running calls if the time is over.
    * @param timeoutMs Replaces both limits of the wait.
    * @param becomeStill Waits for what the end of a call sets off, which can be the next call.
+   * @param spentMs The time of the earlier waits of this move.
    */
-  async ended(timeoutMs: number | undefined, becomeStill: () => Promise<void>): Promise<void> {
+  async ended(timeoutMs: number | undefined, becomeStill: () => Promise<void>, spentMs = 0): Promise<void> {
+    const limitMs = timeoutMs ?? WAIT_MS_MAX;
     const startMs = this.#clock.monotonicMs();
     let endedMs = startMs;
     for (let before = this.#running(); ;) {
@@ -85,7 +87,7 @@ export class RunningCalls {
       const consumers = new Set(awaited.values());
       const share = Math.max(...consumers.values().map((consumer) => this.#shareOf(consumer)));
       const isSilent = nowMs - endedMs >= share * (timeoutMs ?? SILENCE_MS);
-      if (!isSilent && nowMs - startMs < share * (timeoutMs ?? WAIT_MS_MAX)) continue;
+      if (!isSilent && nowMs - startMs < Math.min(share * limitMs, limitMs - spentMs)) continue;
       for (const call of awaited.keys()) this.#passed.add(call);
       for (const consumer of consumers) this.#shares.set(consumer, this.#shareOf(consumer) * KEPT_SHARE);
       return;
