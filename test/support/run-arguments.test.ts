@@ -30,7 +30,7 @@ test.each([
   [["--hours", "0"], /^--hours must be a number above 0, not "0"/],
   [
     ["--of", "bookies"],
-    /^--of must be one of cluster, offload, regions, scalable, storage, workers, clients, all, not "bookies"/,
+    /^--of must be one of cluster, offload, regions, scalable, storage, workers, queues, clients, all, not "bookies"/,
   ],
   [["--storage", "tape"], /^--storage must be one of memory, disks, not "tape"/],
 ])("%o ends the process with exit code 2, an explanation and the usage", (args, explanation) => {

@@ -77,8 +77,13 @@ describe("the attempts of a job", () => {
 
 describe("a long job", () => {
   it("causes no warning and no stall, and a drain waits for it", async () => {
-    const { work, send, pass, logs } = await startQueue({ handlerTimeoutMs: 600_000 });
-    const { client, running, finish } = await work();
+    const { mails, work, send, pass, logs } = await startQueue({ handlerTimeoutMs: 600_000 });
+    // The job is neither the first of its worker, nor in the client's first or last consumer.
+    const { client } = await work({}, mails);
+    const { running, finish } = await work({}, {}, client);
+    await work({}, mails, client);
+    await send("earlier");
+    await pass(700_000);
     await send("long");
     await pass(120_000);
     expect(client.health().stalls).toBeUndefined();

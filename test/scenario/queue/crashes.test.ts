@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { MARKS, names, startQueue } from "./queue-fixture.ts";
+import { MARKS, names, RETRY, startQueue } from "./queue-fixture.ts";
 
 describe("the marks of a queue's calls", () => {
   it("are stored before a call, and removed after it", async () => {
@@ -34,6 +34,44 @@ describe("the marks of a queue's calls", () => {
     await pass(10_000);
     await send("long0", "long1");
     expect(await marks()).toHaveLength(1);
+  });
+
+  it("cover all slots of a new worker, also in a later run with more", async () => {
+    const { t, jobs, send, marks, called } = await startQueue();
+    const worker = await t.client.subscribe(jobs);
+    const stop = new AbortController();
+    await Promise.all([worker.run(String, { signal: stop.signal }), stop.abort()]);
+    const calls = [];
+    const held = Promise.withResolvers<void>();
+    void worker.run(({ value }) => calls.push(value) && held.promise, { concurrency: 14 });
+    await send(...names("long", 14));
+    await called({ calls }, 14);
+    expect(await marks()).toHaveLength(14);
+    held.resolve();
+  });
+
+  it.each(["jobs", RETRY])("stay for the jobs of the other topic when %s moves", async (moved) => {
+    const { t, work, send, marks, pass, read } = await startQueue();
+    const { finish } = await work({ concurrency: 2 });
+    const [, fresh] = await send("longRetried", "longFresh");
+    await finish("longRetried", new Error("again"));
+    await pass(3000);
+    await Promise.all([t.admin.topics.unload(moved), pass(2000)]);
+    const { ledgerId, entryId } = moved === RETRY ? fresh : (await read(RETRY))[0].messageId;
+    expect(await marks()).toEqual([expect.stringMatching(`^${ledgerId}:${entryId}:`)]);
+  });
+
+  it("are withdrawn after an outage that outlasts the send timeout", async () => {
+    const { t, work, send, marks, pass } = await startQueue();
+    const { finish } = await work();
+    await send("long");
+    const refusal = t.cluster.faults.commands.drop("PRODUCER", { topic: MARKS, count: Number.POSITIVE_INFINITY });
+    await Promise.all([t.admin.topics.unload(MARKS), pass(1000)]);
+    await finish("long");
+    await pass(40_000);
+    refusal[Symbol.dispose]();
+    await pass(60_000);
+    expect(await marks()).toEqual([]);
   });
 
   it("cover a redelivered job in a busy worker", async () => {
@@ -132,6 +170,32 @@ describe("a job that has crashed workers", () => {
     const [letter, ...others] = await dead();
     expect([calls, letter.text(), others, await marks()]).toEqual([["good"], "bomb", [], []]);
     expect(letter.properties.DEAD_LETTER_MESSAGE).toBe("its worker crashed in 4 calls");
+  });
+
+  it.each([
+    ["abc", ["longBefore"], 0],
+    ["abcd", ["longBefore"], 0],
+    ["abcde", ["longBefore", "after"], 1],
+  ])("keeps the other marks of %s if one is withdrawn", async (crashed, started, letters) => {
+    const { work, send, mark, pass, dead } = await startQueue();
+    const [, id] = await send("longBefore", "suspect", "after");
+    await mark(id, crashed);
+    const { calls } = await work({ concurrency: 2 });
+    await mark(id, "b", null);
+    await pass(5000);
+    expect([calls, (await dead()).length]).toEqual([started, letters]);
+  });
+
+  it("becomes a dead letter in a retry too, with its attempts", async () => {
+    const { work, send, mark, pass, read, dead } = await startQueue();
+    const first = await work();
+    await send("bad");
+    await first.worker.close();
+    await mark((await read(RETRY))[0].messageId, "abcd");
+    const { calls } = await work();
+    await pass(5000);
+    const { properties } = (await dead())[0];
+    expect([calls, properties]).toMatchObject([[], { DEAD_LETTER_ERROR: "WorkerCrashed", DEAD_LETTER_ATTEMPTS: "2" }]);
   });
 
   it("starts as soon as workers that live withdraw their marks", async () => {

@@ -30,6 +30,18 @@ it("passes calls after two seconds, and gives later calls of only that consumer 
   expect(await waitMs()).toBe(2000);
 });
 
+it("gives consumers that wait together the longest of their times, and lowers each", async () => {
+  const { running, waitMs } = fixture();
+  running.a = [{}];
+  await waitMs();
+  Object.assign(running, { a: [{}], b: [{}] });
+  expect(await waitMs()).toBe(2000);
+  running.a = [{}];
+  expect(await waitMs()).toBe(125);
+  running.b = [{}];
+  expect(await waitMs()).toBe(500);
+});
+
 it("counts the two seconds from the latest end of a call", async () => {
   const { clock, running, waitMs } = fixture();
   running.a = [{}];
