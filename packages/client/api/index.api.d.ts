@@ -133,7 +133,7 @@ interface ControlledClusterFailoverOptions {
     tls?: ClientTlsOptions | undefined;
 }
 declare function controlledClusterFailover(options: ControlledClusterFailoverOptions): ServiceUrlProvider;
-interface QueueOptions<T = Uint8Array, R = T> extends Omit<TopicDefinitionOptions<T, R>, "key" | "setup" | `batching${string}`> {
+interface QueueOptions<T = Uint8Array, R = T> extends Omit<TopicDefinitionOptions<T, R>, "key" | "setup" | `batching${string}` | `chunk${string}`> {
     attempts?: number | undefined;
     retryDelayMs?: number | undefined;
     retryBackoff?: RedeliveryBackoff | undefined;

@@ -161,6 +161,35 @@ describe("a job that has crashed workers", () => {
     },
   );
 
+  it.each([
+    [{}, 60_000],
+    [{ handlerTimeoutMs: 200_000 }, 200_000],
+  ])("holds back other queues with %j for at most %i ms", async (options, ms) => {
+    const { t, mails, work, send, mark, pass } = await startQueue(options);
+    const other = await work({ concurrency: 2 }, mails);
+    await t.client.send(mails, "longParent");
+    await mark((await send("longSuspect"))[0], "ab");
+    const { calls } = await work({}, {}, other.client);
+    await pass(3000);
+    await t.client.send(mails, "child");
+    await pass(ms - 3000);
+    expect([calls, other.calls]).toEqual([[], ["longParent"]]);
+    await pass(4000);
+    expect([calls, other.calls]).toEqual([["longSuspect"], ["longParent", "child"]]);
+  });
+
+  it("waits for withdrawals once in a series of suspects, but always before a dead letter", async () => {
+    const { work, send, mark, pass, dead } = await startQueue();
+    for (const [i, id] of (await send("a", "b", "c", "bomb")).entries()) await mark(id, i < 3 ? "ab" : "abcd");
+    const { calls } = await work();
+    await pass(1900);
+    expect(calls).toEqual([]);
+    await pass(600);
+    expect([calls, (await dead()).length]).toEqual([["a", "b", "c"], 0]);
+    await pass(2000);
+    expect(await dead()).toHaveLength(1);
+  });
+
   it("becomes a dead letter after four, whatever its attempts are", async () => {
     const { work, send, mark, marks, pass, dead } = await startQueue({ attempts: 20 });
     const [bomb] = await send("bomb", "good");

@@ -10,6 +10,7 @@ describe("defineQueue", () => {
     [{ setup: { partitions: 2 } }, "no option partitions"],
     [{ batchingEnabled: true }, "no option batchingEnabled"],
     [{ batchingMaxMessages: 5 }, "no option batchingMaxMessages"],
+    [{ chunkingEnabled: true }, "no option chunkingEnabled"],
     [{ key: String }, "no option key"],
     [{ type: "Shared" }, "no option type"],
     [{ receiverQueueSize: 0 }, "no option receiverQueueSize"],

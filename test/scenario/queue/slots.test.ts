@@ -107,13 +107,15 @@ describe("the slots of a queue's worker", () => {
   });
 
   it("return a chunked job that arrives at a busy worker", async () => {
-    const { work, send, pass } = await startQueue({ chunkingEnabled: true, chunkMaxMessageSize: 500 });
+    const { t, jobs, work, send, pass } = await startQueue();
     const busy = await work();
     await send("long");
     await busy.finish("long", new Error("again"));
     await pass(3000);
     const large = "x".repeat(2000);
-    await send(large);
+    const chunking = { chunkingEnabled: true, chunkMaxMessageSize: 500, batchingEnabled: false };
+    await (await t.client.createProducer({ topic: "jobs", schema: jobs.schema, ...chunking })).send({ value: large });
+    await pass();
     expect([(await work()).calls, busy.calls]).toEqual([[large], ["long", "long#2"]]);
   });
 

@@ -62,7 +62,7 @@ export interface SeekOptions {
 export interface PauseOptions {
   /**
    * Also starts no more messages in `run`, `runBatches`, a message listener or `acknowledging`. Running handlers finish.
-   * Default false. During `run` and `runBatches`, the client warns once unless you choose a value.
+   * Default: true for a queue, and otherwise false. During `run` and `runBatches`, the client warns once unless you choose a value.
    */
   handlers?: boolean;
 }

@@ -1,11 +1,16 @@
 import type { Clock, Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../../context/client-context.ts";
 
-/** Time in ms between two checks whether a job that waits to run alone has gone unnoticed, as after a skip. */
+/** Time in ms between two checks whether a job that waits to run alone has gone unnoticed, or its claim has expired. */
 const REVIEW_MS = 1000;
+
+/** Time in ms for which a claim lasts at least. */
+const CLAIM_MS_MIN = 60_000;
 
 /** The worker of one queue. */
 export interface CrewMember {
+  /** The time limit of its calls in ms, or 0. */
+  readonly limitMs: number;
   /** Whether no job runs. */
   isIdle(): boolean;
   /** Whether a job runs alone, or waits for that. */
@@ -18,11 +23,14 @@ export function crewOf(context: ClientContext): Crew {
   return context.crew as Crew;
 }
 
-/** The queue workers of one client. A crash ends all their jobs, so a job that runs alone must do so among all of them. */
+/**
+ * The queue workers of one client. A crash ends all their jobs, so a job that runs alone does so among all of them. A job
+ * can wait for one of another queue, so a claim expires, after the longest time limit of the workers.
+ */
 export class Crew {
   readonly members: Set<CrewMember> = new Set();
   readonly #clock: Clock;
-  #claim: { readonly member: CrewMember; readonly ticker: Timer } | undefined;
+  #claim: { readonly member: CrewMember; readonly ticker: Timer; readonly untilMs: number } | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -30,15 +38,19 @@ export class Crew {
 
   /** Returns whether a worker must start no job, because one of another worker needs to run alone. */
   holdsBack(member: CrewMember): boolean {
-    return this.#claim !== undefined && this.#claim.member !== member;
+    const claim = this.#claim;
+    return claim !== undefined && claim.member !== member && this.#clock.monotonicMs() < claim.untilMs;
   }
 
-  /** Holds the other workers back. Returns whether no job runs any more. */
+  /** Holds the other workers back. Returns whether the job can start. */
   claim(member: CrewMember): boolean {
     if (this.#claim === undefined) {
-      this.#claim = { member, ticker: this.#clock.setTicker(REVIEW_MS, () => this.review()) };
+      const lastsMs = Math.max(CLAIM_MS_MIN, ...this.members.values().map(({ limitMs }) => limitMs));
+      const ticker = this.#clock.setTicker(REVIEW_MS, () => this.review());
+      this.#claim = { member, ticker, untilMs: this.#clock.monotonicMs() + lastsMs };
       for (const other of this.members) if (other !== member) other.wake();
     }
+    if (this.#clock.monotonicMs() >= this.#claim.untilMs) return member.isIdle();
     return this.members.values().every((one) => one.isIdle());
   }
 

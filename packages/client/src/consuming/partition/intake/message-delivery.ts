@@ -76,7 +76,7 @@ export class MessageDelivery {
     const { permits } = this.#parts;
     permits.onReleased(permitsOf(entry));
     consumer.onPassed(entry.command.messageId);
-    // A worker without a free slot can return a job only once it has all chunks.
+    // A worker without a free slot can return a job only once it has all chunks. A letter or a foreign sender can have some.
     if (options.isQueue) permits.ensure(1);
     consumer.demand();
   }
