@@ -69,7 +69,7 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("limit a drain as usual", "a drain cuts a long job off after 30 seconds", [
     "consuming/engine/queue/job-handlers.ts",
-    "this.#limitMs && this.running > 0",
+    "this.#slots.limitMs > 0 && this.running > 0",
     "false",
   ]),
 ];

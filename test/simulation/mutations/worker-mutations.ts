@@ -36,8 +36,8 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("count the failures of neighbours", "the redeliveries of a batch count for each of its messages", [
     LOANS,
-    "if (isOwnCount) loan.failures",
-    "loan.failures",
+    "if (isOwnCount && ",
+    "if (",
   ]),
   defect("retry letters at once", "Exclusive and Failover subscriptions ignore the delay of the retry topic", [
     STATES,
