@@ -14,8 +14,8 @@ export async function keepingPlan({ view }: Planning, wanted: WantedTopic): Prom
   const { name: topic, origin, policies, needsKeeping } = wanted;
   if (!needsKeeping) return {};
   const state = await view.contents(topic);
-  // The cursor of a compaction keeps all later messages, also without a threshold.
   const parts = state?.parts ?? [];
+  // The cursor of a compaction keeps all later messages, also without a threshold.
   if (parts.length > 0 && parts.every(({ stats }) => subscriptionsIn(stats).size > 0 || isCompacted(stats))) return {};
   const retention = (await view.inEffect(topic, "retention")).value as RetentionPolicies | null;
   if (retention?.retentionTimeInMinutes && retention.retentionSizeInMB) return {};
