@@ -161,3 +161,38 @@ describe("own sequence ids", () => {
     expect((await t.messages(rows)).map((message) => message.text())).toEqual(stored);
   });
 });
+
+it.each([1, 3, 5])("keeps unconfirmed messages if another process sends %i under their producerName", async (count) => {
+  const orders = defineTopic("orders", { setup: {}, producerName: "service", batchingEnabled: false });
+  await using t = await start({ topics: [subscribed(orders)] });
+  const { commands } = t.cluster.faults;
+  const first = t.createClient();
+  await first.send(orders, "a0");
+  const lost = commands.drop("SEND", { count: 3 });
+  const sending = Promise.all(["a1", "a2", "a3"].map((text) => first.send(orders, text)));
+  await t.time.advance(10);
+  expect(lost.hits).toBe(3);
+  const reconnection = commands.hold("PRODUCER", { count: 1 });
+  t.cluster.faults.broker(0).disconnectClients();
+  await Promise.all([reconnection.arrived(), t.time.advance(1000)]);
+  const others = Array.from({ length: count }, (_, i) => `b${i}`);
+  const second = await t.createClient().createProducer({ topic: orders });
+  for (const text of others) await second.send(text);
+  await second.close();
+  reconnection.release();
+  await Promise.all([sending, t.time.advance(5000)]);
+  expect((await t.messages(orders)).map((message) => message.text())).toEqual(["a0", ...others, "a1", "a2", "a3"]);
+});
+
+it("continues the ids of a producerName without a gap if the setup declares deduplication", async () => {
+  const orders = defineTopic("orders", {
+    setup: { policies: { deduplicationEnabled: true } },
+    producerName: "service",
+  });
+  await using t = await start({ topics: [subscribed(orders)] });
+  for (const last of [0, 1]) {
+    await using producer = await t.client.createProducer({ topic: orders });
+    await producer.send("x");
+    expect(producer.lastSequenceId).toBe(last);
+  }
+});
