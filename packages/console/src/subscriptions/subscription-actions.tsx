@@ -3,6 +3,7 @@ import { ifAllowed } from "@pulsewire/workbench/admin/requests";
 import { type Backlog, countBacklog, dropCounted } from "@pulsewire/workbench/subscriptions/backlog";
 import { type SeekEffect, type SeekTarget, seek, seekEffect } from "@pulsewire/workbench/subscriptions/seek";
 import { readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
+import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
 import { useClusterNow } from "../cluster/access/control.ts";
@@ -133,6 +134,10 @@ async function countRetries({ admin }: Cluster, { topic, subscription }: DialogP
   return sumOf((contents && subscriptionsOf(contents).get(subscription)) ?? [], ({ msgBacklog }) => msgBacklog);
 }
 
+const REOPENS_LETTERS =
+  "Returned and dismissed letters that are still stored become open again, so a return would repeat them. " +
+  "Open letters are lost unless another subscription or the retention keeps them.";
+
 function DeleteDialog(props: DialogProps): ReactNode {
   const { topic, partitions, subscription, hasConsumers, onClose } = props;
   const change = deleteSubscription(topic, subscription);
@@ -141,6 +146,7 @@ function DeleteDialog(props: DialogProps): ReactNode {
     read: (cluster) =>
       Promise.all([countBacklog(cluster, topic, partitions, subscription), countRetries(cluster, props)]),
     describe([backlog, retries]) {
+      if (subscription === RETURNED) return { text: REOPENS_LETTERS, change, loss: "counted" };
       const own = backlog.entries === 0 ? "It has no backlog." : `Its backlog of ${sizeOf(backlog)} is lost.`;
       const text = retries === 0 ? own : `${own} It loses ${entryCount(retries)} in its retry topic.`;
       if (backlog.entries + retries > 0) return { text, change, loss: "growing" };
