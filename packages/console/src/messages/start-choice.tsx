@@ -2,6 +2,7 @@ import { parseId } from "@pulsewire/workbench/messages/written-id";
 import { parseTime } from "@pulsewire/workbench/times";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo } from "react";
+import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useSettled } from "../cluster/access/use-settled.ts";
 import type { FeedStart } from "../cluster/messages/feed-start.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
@@ -17,6 +18,7 @@ const STARTS = { newest: "Newest", oldest: "Oldest", at: "From a time or id", co
 
 /** Returns the start and the partition that the URL selects, and the fields that change them. */
 export function useStart(topic: TopicRef, entriesBack: number): { reading: Reading; choice: ReactNode } {
+  const cluster = useCluster();
   const partitions = useTopic(topic).data?.partitions ?? 0;
   const [kind, setKind] = useViewState("start", "newest");
   const [at, setAt] = useViewState("at");
@@ -36,10 +38,10 @@ export function useStart(topic: TopicRef, entriesBack: number): { reading: Readi
       const { ledgerId, entryId, batchIndex = -1 } = id;
       return from({ kind: "id", place: { ledgerId, entryId, batchIndex } });
     }
-    const timeMs = parseTime(settled, Date.now());
+    const timeMs = parseTime(settled, cluster.earlierNow());
     if (timeMs !== undefined) return from({ kind: "time", timeMs });
     return { mistake: "Enter a time such as 10m or 2026-12-20T12:00, or an id such as 15:204" };
-  }, [kind, settled, partition, partitions, entriesBack]);
+  }, [kind, settled, partition, partitions, entriesBack, cluster]);
   const choices = [["", "All partitions"] as const, ...partitionChoices(partitions)];
   const choice = (
     <>

@@ -16,20 +16,20 @@ export interface Jump {
 const LONG_MS = 3_600_000;
 
 /** Resolves with whether the time can move without a question. */
-export async function isHarmless(cluster: Cluster, { advanceMs }: Jump, nowMs: number): Promise<boolean> {
+export async function isHarmless(cluster: Cluster, { advanceMs }: Jump): Promise<boolean> {
   // Time must also move while a fault keeps the brokers from answering.
   const entries = await Promise.race([
-    expiringUntil(cluster, nowMs + advanceMs).catch(() => undefined),
+    expiringUntil(cluster, cluster.now() + advanceMs).catch(() => undefined),
     new Promise<undefined>((resolve) => setTimeout(resolve, advanceMs < LONG_MS ? 500 : 5000)),
   ]);
   return entries === undefined ? advanceMs < LONG_MS : entries === 0;
 }
 
-export function JumpDialog({ jump, nowMs, onClose }: { jump: Jump; nowMs: number; onClose: () => void }): ReactNode {
+export function JumpDialog({ jump, onClose }: { jump: Jump; onClose: () => void }): ReactNode {
   const { title, advanceMs } = jump;
   const preview = usePreview({
     unchecked: jump,
-    read: (cluster) => expiringUntil(cluster, nowMs + advanceMs),
+    read: (cluster) => expiringUntil(cluster, cluster.now() + advanceMs),
     describe: (entries) => ({
       text: `Time cannot move back. A time to live or a quota drops ${entries === 0 ? "no entries" : `up to ${entryCount(entries)}`} that consumers have not acknowledged. An entry counts once for each subscription.`,
       change: jump,

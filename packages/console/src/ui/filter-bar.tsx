@@ -2,21 +2,23 @@ import { FilterError } from "@pulsewire/workbench/filter/tokens";
 import { WatchedFilter } from "@pulsewire/workbench/filter/watched-filter";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useMemo } from "react";
+import { useCluster } from "../cluster/access/cluster-context.tsx";
 
 /** Parses a filter. An invalid one matches everything, and `problem` says what is wrong. */
 export function useFilter(
   text: string,
   { name }: TopicRef,
 ): { filter: WatchedFilter; problem: FilterError | undefined } {
+  const cluster = useCluster();
   // biome-ignore lint/correctness/useExhaustiveDependencies: Another topic has other fields.
   return useMemo(() => {
     try {
-      return { filter: new WatchedFilter(text), problem: undefined };
+      return { filter: new WatchedFilter(text, cluster.earlierNow()), problem: undefined };
     } catch (error) {
       if (!(error instanceof FilterError)) throw error;
       return { filter: new WatchedFilter(""), problem: error };
     }
-  }, [text, name]);
+  }, [text, name, cluster]);
 }
 
 interface FilterBarProps {

@@ -1,5 +1,6 @@
 import type { Authentication, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import { createWebRuntime } from "@pulsewire/runtime/web";
 import { webSocketUrl } from "./cluster-url.ts";
 
 /** The cluster that the console shows. Only this folder talks to it. */
@@ -11,6 +12,8 @@ export class Cluster {
   readonly #authentication: { authentication?: Authentication };
   #broker: { readonly url: string; readonly admin: PulsarAdmin };
   #client: Promise<PulsarClient> | undefined;
+  /** Returns the cluster's time in ms since 1970. Uses the browser's clock unless the cluster reports its own. */
+  now: () => number = () => Date.now();
 
   /** @param token The token to authenticate with. Undefined if the cluster needs none. */
   constructor(url: string, token: string | undefined) {
@@ -23,6 +26,11 @@ export class Cluster {
 
   get admin(): PulsarAdmin {
     return this.#broker.admin;
+  }
+
+  /** Returns the time from which `10m` counts back. Other clients stamp the real time, also if the cluster's has moved. */
+  earlierNow(): number {
+    return Math.min(this.now(), Date.now());
   }
 
   /** Sends further requests to the first of these web services, unless the present one is among them. */
@@ -52,10 +60,13 @@ export class Cluster {
 
   async #connect(): Promise<PulsarClient> {
     const { PulsarClient } = await import("@pulsewire/client");
+    const page = createWebRuntime();
+    // Publish times and delivery times come from this clock.
+    const runtime = { ...page, clock: { ...page.clock, now: () => this.now() } };
     // The client's warnings are about the code that calls it, which a user of the console cannot change.
     const ignore = (): void => undefined;
     const logger = { debug: ignore, info: ignore, warn: ignore, error: (text: string): void => console.error(text) };
-    return new PulsarClient({ serviceUrl: webSocketUrl(this.#broker.url), logger, ...this.#authentication });
+    return new PulsarClient({ serviceUrl: webSocketUrl(this.#broker.url), logger, runtime, ...this.#authentication });
   }
 
   async close(): Promise<void> {

@@ -78,6 +78,8 @@ export async function readControl(cluster: Cluster): Promise<ControlState | null
   try {
     const state = await controlRequest<ControlState | undefined>(cluster, "GET", "/");
     if (state?.controlUrl === undefined) return null;
+    const aheadMs = state.now - Date.now();
+    cluster.now = () => (state.paused ? state.now : Date.now() + aheadMs);
     if (ports.get(cluster)?.url !== state.controlUrl) await findPort(cluster, state.controlUrl);
     // A browser that reaches the control port reaches the other brokers too.
     if (ports.get(cluster)?.isReachable) cluster.chooseBroker(answeringBrokers(cluster, state));
