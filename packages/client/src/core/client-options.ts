@@ -105,6 +105,8 @@ export interface PulsarClientOptions {
    * the platform's runtime, or that of the test cluster with this `serviceUrl`.
    */
   runtime?: ClientRuntime;
+  /** @internal Replaces the date of the platform's clock. The console stamps its messages with the cluster's time. */
+  now?: () => number;
   /**
    * Receives log messages. You can pass `console` or a pino logger. Default: errors go to `console.error`, for example
    * when a message handler throws, and warnings about stalls and mixed keys to `console.warn`; the rest is dropped.
@@ -171,6 +173,7 @@ const OPTIONS: Record<keyof PulsarClientOptions, true> = {
   listenerName: true,
   tls: true,
   runtime: true,
+  now: true,
   logger: true,
   redactPayloads: true,
   onConnectionChange: true,

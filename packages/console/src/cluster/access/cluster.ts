@@ -1,6 +1,5 @@
 import type { Authentication, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { createWebRuntime } from "@pulsewire/runtime/web";
 import { webSocketUrl } from "./cluster-url.ts";
 
 /** The cluster that the console shows. Only this folder talks to it. */
@@ -60,13 +59,11 @@ export class Cluster {
 
   async #connect(): Promise<PulsarClient> {
     const { PulsarClient } = await import("@pulsewire/client");
-    const page = createWebRuntime();
-    // Publish times and delivery times come from this clock.
-    const runtime = { ...page, clock: { ...page.clock, now: () => this.now() } };
     // The client's warnings are about the code that calls it, which a user of the console cannot change.
     const ignore = (): void => undefined;
     const logger = { debug: ignore, info: ignore, warn: ignore, error: (text: string): void => console.error(text) };
-    return new PulsarClient({ serviceUrl: webSocketUrl(this.#broker.url), logger, runtime, ...this.#authentication });
+    const serviceUrl = webSocketUrl(this.#broker.url);
+    return new PulsarClient({ serviceUrl, logger, now: () => this.now(), ...this.#authentication });
   }
 
   async close(): Promise<void> {
