@@ -5,7 +5,7 @@ import { counted } from "@pulsewire/runtime/units";
 import { created, each, isDenied } from "@pulsewire/workbench/admin/requests";
 import { readLogs, readTopic, sumOf } from "@pulsewire/workbench/topics/contents";
 import { cursorOf, entriesIn, entriesOf, ledgerSizes, openRuns } from "@pulsewire/workbench/topics/positions";
-import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
+import { settablePropertiesOf, subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { contains, lacksPolicies } from "../policies/policy-values.ts";
 import { printedCommand } from "../target/printed-command.ts";
@@ -144,7 +144,7 @@ async function markSubscription(
   await each(partitions, async (part) => {
     const own = subscriptionsIn(await admin.topics.stats(part)).get(name);
     if (own === undefined) return;
-    const body = withMark(own.subscriptionProperties ?? {}, mark);
+    const body = withMark(settablePropertiesOf(own), mark);
     await admin.request("PUT", `${subscriptionAdminPath(part, name)}/properties`, { body });
   });
 }

@@ -3,6 +3,7 @@ import { PulsarError } from "@pulsewire/client";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { type CursorPlace, keyOf, type Position } from "@pulsewire/workbench/topics/positions";
+import { settablePropertiesOf } from "@pulsewire/workbench/topics/subscriptions";
 import { entriesOf, type Placed } from "./entries.ts";
 import type { ResentEntries } from "./resent-entries.ts";
 import type { Sides } from "./sides.ts";
@@ -72,7 +73,7 @@ class MissingAcknowledgements {
       if (!(error instanceof PulsarError) || error.code !== "ConsumerBusy") throw error;
     }
     if (name !== RETURNED) return;
-    const existing = (await target.topics.stats(topic)).subscriptions[name]?.subscriptionProperties ?? {};
+    const existing = settablePropertiesOf((await target.topics.stats(topic)).subscriptions[name]);
     const body = { ...existing };
     for (const [entry, mask] of Object.entries(this.#returnedParts)) {
       body[entry] = (BigInt(`0x${mask}`) | BigInt(`0x${existing[entry] ?? 0}`)).toString(16);

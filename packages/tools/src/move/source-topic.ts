@@ -3,7 +3,7 @@ import { replicatorCursorName } from "@pulsewire/protocol";
 import { EARLIEST_POSITION, parsePosition } from "@pulsewire/protocol/position";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
 import { type CursorPlace, entryStates, type Position } from "@pulsewire/workbench/topics/positions";
-import { isCompacted, subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
+import { isCompacted, settablePropertiesOf, subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import type { Sides } from "./sides.ts";
 
 /** A durable subscription of the source. */
@@ -44,12 +44,10 @@ export async function readSourceTopic({ source, targetAlias }: Sides, topic: str
   if (stats === undefined) return undefined;
   const { cursors, ledgers, lastConfirmedEntry } = await source.topics.internalStats(topic);
   const subscriptions = [...subscriptionsIn(stats)].flatMap(([name, own]): SourceSubscription[] => {
-    const { msgBacklog: backlog, subscriptionProperties: properties = {} } = own;
     const cursor = cursors[name];
     if (cursor === undefined) return [];
-    return [
-      { name, cursor, position: parsePosition(cursor.markDeletePosition) ?? EARLIEST_POSITION, backlog, properties },
-    ];
+    const position = parsePosition(cursor.markDeletePosition) ?? EARLIEST_POSITION;
+    return [{ name, cursor, position, backlog: own.msgBacklog, properties: settablePropertiesOf(own) }];
   });
   return {
     name: topic,

@@ -3,6 +3,7 @@ import type { SubscriptionStats } from "@pulsewire/client/admin";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { each, ifExists } from "@pulsewire/workbench/admin/requests";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
+import { settablePropertiesOf } from "@pulsewire/workbench/topics/subscriptions";
 import { copyAcknowledgements } from "./acknowledgements.ts";
 import type { Changes } from "./changes.ts";
 import { compactCopy } from "./compaction.ts";
@@ -21,7 +22,7 @@ export async function copySubscriptions(sides: Sides, original: SourceTopic): Pr
   for (const subscription of subscriptions) {
     const { name, position, properties } = subscription;
     const isUnused = await targetSubscriptions.moveTo(topic, name, await targetSubscriptions.find(topic, position));
-    if (!isUnused || Object.keys({ ...properties, ...copies[name]?.subscriptionProperties }).length === 0) continue;
+    if (!isUnused || Object.keys({ ...properties, ...settablePropertiesOf(copies[name]) }).length === 0) continue;
     const path = `${subscriptionAdminPath(topic, name)}/properties`;
     await target.request("PUT", path, { body: portableProperties(subscription) });
   }

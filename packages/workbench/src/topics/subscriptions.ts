@@ -26,3 +26,9 @@ export function readersIn({ subscriptions }: Listing): number {
 export function isCompacted({ subscriptions }: Listing): boolean {
   return Object.hasOwn(subscriptions, COMPACTION_CURSOR);
 }
+
+/** Returns a subscription's properties without the broker's own, which Pulsar lists but refuses to get back. */
+export function settablePropertiesOf(subscription: SubscriptionStats | undefined): Record<string, string> {
+  const all = Object.entries(subscription?.subscriptionProperties ?? {});
+  return Object.fromEntries(all.filter(([key]) => !key.startsWith("#pulsar.internal.")));
+}

@@ -295,6 +295,21 @@ test("applies everything else if the cluster refuses marks, and says so once", a
   );
 });
 
+test("marks a subscription without sending back the broker's own properties", async ({ apply, admin, client }) => {
+  await client.subscribe({ topic: "t", subscription: "s", subscriptionProperties: { team: "a" } });
+  const intercept = async ({ url }, pass) => {
+    const answer = await pass();
+    if (!answer.ok || !/\/t\/stats\b/.test(url)) return answer;
+    const stats = await answer.json();
+    stats.subscriptions.s.subscriptionProperties["#pulsar.internal.delayed.bucket_6_6"] = "38";
+    return Response.json(stats);
+  };
+  expect(await apply([subscribed("t", "s")], ["--owner", "shop", "--yes"], { intercept })).toMatchObject({ code: 0 });
+  const { subscriptionProperties } = (await admin.topics.stats("t")).subscriptions.s;
+  expect(subscriptionProperties).toMatchObject({ team: "a", "pulsewire.owner": "shop" });
+  expect(Object.keys(subscriptionProperties).join()).not.toContain("#");
+});
+
 test("fails if the cluster leaves a new subscription behind stored messages", async ({ apply, admin, client }) => {
   await admin.subscriptions.create("t", "keeps");
   for (const text of ["a", "b"]) await client.send("t", text);
