@@ -30,6 +30,15 @@ describe("the file of schema types", () => {
     expect(await types(...args, "--check")).toEqual([2, expect.stringContaining("line 1, column 2")]);
   });
 
+  it.each([
+    ["go", "features.(pb.go).api_level = API_OPAQUE"],
+    ["java", "features.(pb.java).legacy_closed_enum = true"],
+    ["cpp", "features.(pb.cpp).string_type = VIEW"],
+  ])("needs no copy of Protobuf's features for %s", async (language, option) => {
+    const text = `edition = "2023"; import "google/protobuf/${language}_features.proto"; option ${option}; message Rack { int32 row = 1; }`;
+    expect(await declaredIn(files.write(`${language}.proto`, text))).toContain("Rack");
+  });
+
   it("never replaces a file that the command did not generate", async () => {
     const source = files.write("order.avsc", ORDER);
     for (const out of [files.write("own.ts", "export const mine = 1;\n"), source]) {
@@ -225,6 +234,7 @@ describe("bad input of schema types", () => {
     ["older.json", JSON.stringify({ type: "PROTOBUF", schema: ORDER }), "Name the .proto file with --proto"],
     ["syntax.proto", 'syntax = "proto3";\nmessage A { string = 1; }', "line 2"],
     ["import.proto", 'import "missing.proto";', "cannot find the import missing.proto"],
+    ["features.proto", 'import "shop/go_features.proto";', "cannot find the import shop/go_features.proto"],
     ["unknown.proto", 'syntax = "proto3"; message A { B b = 1; }', "'B'"],
     ["name.proto", 'syntax = "proto3"; // __proto__\nmessage A { string __proto__ = 1; }', "__proto__ (line 2)"],
     ["deep.proto", "message A {".repeat(50_000), "32 levels"],

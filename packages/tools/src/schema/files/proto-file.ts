@@ -8,6 +8,8 @@ import { readUserFile } from "../../files/user-file.ts";
 
 const FILES_MAX = 1000;
 const PARSE_OPTIONS = { keepCase: true, alternateCommentMode: true };
+/** These files come with protoc or its plugins. They define only options for the code of one language. */
+const FEATURES_FILE = /^google\/protobuf\/(\w+\/)*\w+_features\.proto$/;
 
 /** A parsed .proto file. */
 export interface ProtoFile {
@@ -31,7 +33,7 @@ export function readProtoFile(path: string, include: readonly string[]): ProtoFi
     for (const name of [...imports, ...weakImports]) {
       const wellKnown = name.startsWith("google/protobuf/") ? protobuf.common.get(name) : null;
       const found = wellKnown ? name : findImport(name, importer, include);
-      if (found === undefined && weakImports.includes(name)) continue;
+      if (found === undefined && (weakImports.includes(name) || FEATURES_FILE.test(name))) continue;
       if (found === undefined) {
         throw new UsageError(`${importer}: cannot find the import ${name}. Add the folder that has it with --include`);
       }
