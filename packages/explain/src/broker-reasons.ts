@@ -4,7 +4,7 @@ import { isDelivered } from "./consumer-reasons.ts";
 import type { EarlyRule, Finding, Rule } from "./rule.ts";
 import type { Evidence, SubscriptionStatistics } from "./statistics.ts";
 import { PEEKED } from "./statistics-reader.ts";
-import { comparePositionTexts, waiting } from "./text.ts";
+import { comparePositionTexts, entryAfter, waiting } from "./text.ts";
 
 export const delayed: Rule = ({ stats, nextDueMs, nowMs }) => {
   const { msgBacklog, msgDelayed = 0 } = stats;
@@ -28,7 +28,7 @@ export const openTransaction: Rule = ({ maxReadPosition, cursor, internal, trans
   const age = transaction === undefined ? "" : ` It was opened ${roughDuration(nowMs - transaction.openedMs)} ago.`;
   return {
     reason: "OpenTransaction",
-    summary: `${which} holds back all messages after ${maxReadPosition}.${age}`,
+    summary: `${which} holds back all messages from ${entryAfter(maxReadPosition, internal)} on.${age}`,
     remedy: "Commit or abort the transaction. Otherwise, it is aborted when its timeout expires.",
     evidence: { maxReadPosition, readPosition: cursor.readPosition, lastConfirmedEntry: internal.lastConfirmedEntry },
   };

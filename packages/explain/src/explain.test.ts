@@ -159,7 +159,7 @@ it("names the consumer that holds one message while others flow", async () => {
     reason: "Unacknowledged",
     client: { name: "worker" },
     summary:
-      "The message after 3:4 has been unacknowledged for 4 minutes, although later ones are acknowledged. The consumer worker holds it.",
+      "The message 3:5 has been unacknowledged for 4 minutes, although later ones are acknowledged. The consumer worker holds it.",
   });
 });
 

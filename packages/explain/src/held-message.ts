@@ -3,6 +3,7 @@ import { hasProgress } from "./broker-reasons.ts";
 import { clientOf, MAY_AWAIT_RETRY, receivers } from "./consumer-reasons.ts";
 import type { Rule } from "./rule.ts";
 import type { ConsumerStatistics, Evidence, SubscriptionStatistics } from "./statistics.ts";
+import { entryAfter } from "./text.ts";
 
 /** Time after which a message counts as held although later ones are acknowledged, in ms. */
 const HELD_MS = 10_000;
@@ -27,8 +28,9 @@ function holdersOf(evidence: Evidence): readonly ConsumerStatistics[] {
 
 /** Other messages flow, but one stays unacknowledged. The cluster then keeps all messages after it. */
 export const heldMessage: Rule = (evidence) => {
-  const { stats, later, cursor, nowMs } = evidence;
-  if (!hasProgress(evidence) || !cursor?.individuallyDeletedMessages?.includes("(")) return undefined;
+  const { stats, later, cursor, internal, nowMs } = evidence;
+  if (!hasProgress(evidence) || internal === undefined || !cursor?.individuallyDeletedMessages?.includes("("))
+    return undefined;
   // A delayed message is not acknowledged either.
   if ((stats.msgDelayed ?? 0) > 0 || unchangedSince(stats) !== unchangedSince(later)) return undefined;
   const heldMs = nowMs - unchangedSince(stats);
@@ -38,7 +40,7 @@ export const heldMessage: Rule = (evidence) => {
   return {
     reason: "Unacknowledged",
     summary:
-      `The message after ${cursor.markDeletePosition} has been unacknowledged for ${roughDuration(heldMs)}, although later ` +
+      `The message ${entryAfter(cursor.markDeletePosition, internal)} has been unacknowledged for ${roughDuration(heldMs)}, although later ` +
       `ones are acknowledged.${known === undefined ? "" : ` The consumer ${known.name} holds it.`}`,
     remedy: `${MAY_AWAIT_RETRY} Until the message is acknowledged, the cluster stores all messages after it.`,
     ...(known === undefined ? {} : { client: known }),

@@ -48,7 +48,8 @@ export interface CursorStatistics {
 
 export interface InternalStatistics {
   readonly lastConfirmedEntry: string;
-  readonly ledgers: readonly { readonly ledgerId: number; readonly offloaded?: boolean }[];
+  /** Brokers do not count the entries of the last ledger. */
+  readonly ledgers: readonly { readonly ledgerId: number; readonly entries?: number; readonly offloaded?: boolean }[];
   readonly cursors: Readonly<Record<string, CursorStatistics>>;
 }
 

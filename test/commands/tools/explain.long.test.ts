@@ -103,7 +103,7 @@ it("names the transaction that holds back later messages", async () => {
   await publish(1);
   expect(await explain()).toMatchObject({
     reason: "OpenTransaction",
-    summary: expect.stringMatching(/^The transaction \(\d+,\d+\) holds back all messages after /),
+    summary: expect.stringMatching(/^The transaction \(\d+,\d+\) holds back all messages from \d+:\d+ on\./),
   });
   await transaction.abort();
 });
