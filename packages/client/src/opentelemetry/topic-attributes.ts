@@ -12,6 +12,8 @@ export function topicAttributes(topic: string): Attributes {
 export function spanAttributes(topic: string, operation: "send" | "process"): Attributes {
   const partition = partitionIndexOf(topic);
   return {
+    "messaging.system.name": "pulsar",
+    // The conventions have renamed this attribute. Existing dashboards still select by it.
     "messaging.system": "pulsar",
     "messaging.destination.name": topic,
     "messaging.operation.name": operation,
