@@ -84,6 +84,7 @@ export {
   readServiceUrl,
   type ServiceHost,
   type ServiceUrl,
+  unbracketed,
 } from "./reach/service-url.ts";
 export type {
   AckObserver,

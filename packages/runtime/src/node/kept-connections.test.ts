@@ -8,13 +8,18 @@ import { nodeFetch } from "./node-fetch.ts";
 import { SecureContexts } from "./secure-contexts.ts";
 
 const SERVER = certify("broker");
+/** Has the addresses 127.0.0.2 and ::1. */
+const NUMBERED = certify("n", undefined, [
+  [127, 0, 0, 2],
+  [...Array(15).fill(0), 1],
+]);
 const TRUSTED = { ca: SERVER.cert, serverName: "broker" };
 
 /** Starts a server that answers with the number of the connection, and the name in the client's certificate. */
-async function start() {
+async function start(identity = SERVER) {
   const sockets = [];
   const seen = [];
-  const server = createServer({ ...SERVER, requestCert: true, rejectUnauthorized: false }, (request, response) => {
+  const server = createServer({ ...identity, requestCert: true, rejectUnauthorized: false }, (request, response) => {
     const { socket, method, url } = request;
     const isReused = sockets.includes(socket);
     if (!isReused) sockets.push(socket);
@@ -48,6 +53,19 @@ describe("an HTTPS connection", () => {
     ca = certify("other").cert;
     expect(await ask(tls())).toBe("TlsFailed");
   });
+
+  it.each([{ verifyHostname: false }, { serverName: "127.0.0.2" }, { serverName: "::1" }, { serverName: "[::1]" }])(
+    "serves later reads with %j",
+    async (settings) => {
+      const { ask } = await start(NUMBERED);
+      const tls = { ca: NUMBERED.cert, ...settings };
+      expect([await ask(tls), await ask(tls), await ask({ ca: tls.ca, serverName: "127.0.0.3" })]).toEqual([
+        "0",
+        "0",
+        "TlsFailed",
+      ]);
+    },
+  );
 
   it.each([
     [{ ca: SERVER.cert, verifyHostname: false }, { ca: SERVER.cert }],

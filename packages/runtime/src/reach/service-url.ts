@@ -76,7 +76,7 @@ function parseHost(part: string, scheme: ServiceScheme, invalid: Invalid): Servi
   const match = HOST_AND_PORT.exec(part);
   if (match === null) throw invalid(`"${part}" is not a valid host`);
   const [, name = "", digits] = match;
-  const host = name.startsWith("[") ? name.slice(1, -1) : name;
+  const host = unbracketed(name);
   const port = digits === undefined ? DEFAULT_PORTS[scheme] : Number(digits);
   if (port < 1 || port > 65_535) throw invalid(`${digits} is not a valid port`);
   const standard = STANDARD_PORTS[scheme];
@@ -85,6 +85,11 @@ function parseHost(part: string, scheme: ServiceScheme, invalid: Invalid): Servi
     { host, port: standard, guess: "standard" },
     { host, port, guess: "pulsar" },
   ];
+}
+
+/** Returns a host without the brackets that URLs put around an IPv6 address. */
+export function unbracketed(host: string): string {
+  return host.replace(/^\[(.*)\]$/, "$1");
 }
 
 /** Returns `host:port`, with brackets around an IPv6 address. */
