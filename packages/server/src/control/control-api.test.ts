@@ -45,6 +45,51 @@ it("writes a restart into the test before the fill that has waited for it", asyn
   expect(await source()).toMatch(/pause\(.*restart\(.*fill\(/s);
 });
 
+it("lists a fault of a process only while that process lives, and still lets a test end it", async () => {
+  const { cluster, request, fault } = await start({ brokers: 2 });
+  const listed = async () =>
+    (await request("GET", "/")).faults.map(({ type, fields }) => `${type} ${fields.bookie ?? fields.broker}`);
+  const { id } = await fault({ type: "pauseBroker", broker: 1 });
+  await fault({ type: "fillBookie", bookie: 0 });
+  for (const bookie of [1, 2]) await fault({ type: "pauseBookie", bookie });
+  await fault({ type: "slowBookie", bookie: 0, delayMs: 1 });
+  await fault({ type: "restartBroker", broker: "broker-1" });
+  await fault({ type: "restartBookie", bookie: 0 });
+  cluster.faults.bookie(2).kill();
+  expect(await listed()).toEqual(["pauseBookie 1", "slowBookie 0"]);
+  await fault({ type: "pauseBroker", broker: 1 });
+  expect((await request("DELETE", `/faults/${id}`)).status).toBe(204);
+  expect([await listed(), cluster.faults.isPaused(1)]).toEqual([
+    ["pauseBookie 1", "slowBookie 0", "pauseBroker 1"],
+    true,
+  ]);
+});
+
+it("starts each state once, however the request names its nodes", async () => {
+  const { cluster, request, fault } = await start({ brokers: 2 });
+  const ids = [];
+  for (const body of [
+    { type: "pauseBroker", broker: 1 },
+    { type: "pauseBroker", broker: "broker-1" },
+    { type: "fillBookie" },
+    { type: "fillBookie", bookie: cluster.bookies[0].id },
+    { type: "fillBookie", bookie: 1 },
+    { type: "partition", a: "broker-0", b: ["broker-1"] },
+    { type: "partition", a: "broker-1", b: "broker-0" },
+    { type: "partition", a: "broker-1", b: "metadata" },
+    { type: "holdReceipt" },
+    { type: "holdReceipt" },
+    { type: "metadataUnavailable" },
+    { type: "metadataUnavailable" },
+  ]) {
+    ids.push((await fault(body)).id);
+  }
+  expect(ids).toEqual([1, 1, 2, 2, 3, 4, 4, 5, 6, 7, 8, 8]);
+  expect([cluster.faults.isPaused(1), cluster.bookies[0].bookie.readOnly]).toEqual([true, true]);
+  for (const id of [8, 1, 2]) await request("DELETE", `/faults/${id}`);
+  expect([cluster.faults.isPaused(1), cluster.bookies[0].bookie.readOnly]).toEqual([false, false]);
+});
+
 it("writes a failed restart into the test as a kill, and leaves out an invalid fault", async () => {
   const { source, fault } = await start({ brokers: 2, bookies: 2 });
   expect((await fault({ type: "restartBroker", broker: 7 })).status).toBe(400);

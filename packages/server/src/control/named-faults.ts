@@ -1,5 +1,6 @@
 import { AdminError } from "../admin/admin-error.ts";
 import { checkNames } from "../check-names.ts";
+import type { ClusterFaultControl } from "../cluster/faults/cluster-faults.ts";
 import type { ClusterFaults, CommandFault, CommandName, Nodes } from "../cluster/faults/contracts.ts";
 import { type FaultName, type FaultStep, type Fields, STEPS_MAX } from "./fault-test.ts";
 
@@ -10,6 +11,10 @@ interface FaultType {
   readonly fields: readonly string[];
   /** Starts the fault. Returns `undefined` for an event that ends at once. */
   start(faults: ClusterFaults, fields: Fields): Fault | undefined | Promise<Fault | undefined>;
+  /** Returns the node whose process has the fault. The fault ends with that process. */
+  nodeOf?(faults: ClusterFaults, fields: Fields): string;
+  /** Whether the fault is a state, to which a second start adds nothing. */
+  readonly isState?: true;
 }
 
 /** Returns the fields without the given names. */
@@ -18,6 +23,8 @@ const without = (fields: Fields, ...names: string[]): Fields =>
 
 const command = ({ command: name }: Fields): CommandName => name as CommandName;
 const FILTER = ["topic", "count"];
+const brokerNode = (faults: ClusterFaults, f: Fields): string => faults.broker(f.broker ?? 0).node;
+const bookieNode = (faults: ClusterFaults, f: Fields): string => faults.bookie(f.bookie ?? 0).node;
 
 /** All types of faults, with the methods of `cluster.faults` that they call. */
 const TYPES: Readonly<Record<FaultName, FaultType>> = {
@@ -39,24 +46,39 @@ const TYPES: Readonly<Record<FaultName, FaultType>> = {
     fields: ["command", ...FILTER],
     start: (faults, f) => faults.commands.hold(command(f), without(f, "command")),
   },
-  partition: { fields: ["a", "b"], start: (faults, f) => faults.partition(f.a as Nodes, f.b as Nodes) },
-  pauseBroker: { fields: ["broker"], start: (faults, f) => faults.broker(f.broker ?? 0).pause() },
+  partition: { fields: ["a", "b"], start: (faults, f) => faults.partition(f.a as Nodes, f.b as Nodes), isState: true },
+  pauseBroker: {
+    fields: ["broker"],
+    start: (faults, f) => faults.broker(f.broker ?? 0).pause(),
+    nodeOf: brokerNode,
+    isState: true,
+  },
   killBroker: { fields: ["broker"], start: (faults, f) => ended(faults.broker(f.broker ?? 0).kill()) },
   restartBroker: { fields: ["broker"], start: (faults, f) => ended(faults.broker(f.broker ?? 0).restart()) },
   disconnectClients: {
     fields: ["broker"],
     start: (faults, f) => ended(faults.broker(f.broker ?? 0).disconnectClients()),
   },
-  pauseBookie: { fields: ["bookie"], start: (faults, f) => faults.bookie(f.bookie ?? 0).pause() },
+  pauseBookie: {
+    fields: ["bookie"],
+    start: (faults, f) => faults.bookie(f.bookie ?? 0).pause(),
+    nodeOf: bookieNode,
+    isState: true,
+  },
   slowBookie: { fields: ["bookie", "delayMs"], start: (faults, f) => faults.bookie(f.bookie ?? 0).slow(f.delayMs) },
-  fillBookie: { fields: ["bookie"], start: (faults, f) => faults.bookie(f.bookie ?? 0).fill() },
+  fillBookie: {
+    fields: ["bookie"],
+    start: (faults, f) => faults.bookie(f.bookie ?? 0).fill(),
+    nodeOf: bookieNode,
+    isState: true,
+  },
   killBookie: { fields: ["bookie"], start: (faults, f) => ended(faults.bookie(f.bookie ?? 0).kill()) },
   restartBookie: {
     fields: ["bookie", "wipe"],
     start: (faults, f) => ended(faults.bookie(f.bookie ?? 0).restart(without(f, "bookie"))),
   },
   slowMetadata: { fields: ["delayMs"], start: (faults, f) => faults.metadata.slow(f.delayMs) },
-  metadataUnavailable: { fields: [], start: (faults) => faults.metadata.unavailable() },
+  metadataUnavailable: { fields: [], start: (faults) => faults.metadata.unavailable(), isState: true },
   expireSession: { fields: ["node"], start: (faults, f) => ended(faults.metadata.expireSession(f.node)) },
 };
 
@@ -75,25 +97,53 @@ export interface FaultInfo {
   readonly hits?: number;
 }
 
+interface Started {
+  readonly type: FaultName;
+  readonly fields: Fields;
+  readonly fault: Fault;
+  readonly process: { readonly dead: boolean } | undefined;
+}
+
+/** Returns whether two faults put the same process, or the same groups of nodes, into the same state. */
+function isSameState(one: Started, other: Started): boolean {
+  const groupsOf = ({ fields: { a, b } }: Started): string =>
+    [a, b]
+      .map((nodes) => [nodes].flat().sort().join())
+      .sort()
+      .join(" ");
+  return (
+    TYPES[one.type].isState === true &&
+    one.type === other.type &&
+    one.process === other.process &&
+    groupsOf(one) === groupsOf(other)
+  );
+}
+
+async function dispose(fault: Fault): Promise<void> {
+  if (Symbol.asyncDispose in fault) await fault[Symbol.asyncDispose]();
+  else fault[Symbol.dispose]();
+}
+
 interface FaultRecord {
-  readonly active: Map<number, { type: string; fields: Fields; fault: Fault }>;
+  readonly active: Map<number, Started>;
   readonly steps: FaultStep[];
 }
 
 /** The faults that were started over HTTP, by their ids, and the order in which they have started and ended. */
 export class NamedFaults {
-  readonly #faults: () => ClusterFaults;
+  readonly #faults: () => ClusterFaultControl;
   /** A restore replaces the key, which ends the faults and frees them. */
   readonly #byCluster = new WeakMap<ClusterFaults, FaultRecord>();
   #lastId = 0;
 
   /** @param faults Returns the current faults of the cluster, which change when it is restored. */
-  constructor(faults: () => ClusterFaults) {
+  constructor(faults: () => ClusterFaultControl) {
     this.#faults = faults;
   }
 
+  /** Leaves out the faults that have ended with their process. Their ids stay valid for `end`. */
   list(): FaultInfo[] {
-    return [...this.#record.active.keys()].map((id) => this.#infoOf(id));
+    return [...this.#record.active].filter(([, { process }]) => !process?.dead).map(([id]) => this.#infoOf(id));
   }
 
   /** What was done to the cluster since its start or its last restore. */
@@ -106,7 +156,10 @@ export class NamedFaults {
     if (steps.length < STEPS_MAX) steps.splice(index, 0, step);
   }
 
-  /** Starts a fault. Rejects with a `TypeError` for an unknown type or an invalid field. */
+  /**
+   * Starts a fault, or returns the one that has already caused the same state. Rejects with a `TypeError` for an unknown
+   * type or an invalid field.
+   */
   async start({ type, ...fields }: Record<string, unknown>): Promise<FaultInfo> {
     if (!Object.hasOwn(TYPES, String(type))) {
       throw new TypeError(
@@ -118,6 +171,8 @@ export class NamedFaults {
     const record = this.#record;
     // An event keeps the place of its start. A restart kills at once, which releases a fill that waits for a paused bookie.
     const index = record.steps.length;
+    const node = TYPES[name].nodeOf?.(this.#faults(), fields);
+    const process = node === undefined ? undefined : this.#faults().processOf(node);
     let fault: Fault | undefined;
     try {
       fault = await TYPES[name].start(this.#faults(), fields);
@@ -131,8 +186,15 @@ export class NamedFaults {
       this.note({ type: name, fields }, record, index);
       return { type: name };
     }
+    const started = { type: name, fields, fault, process };
+    const [existing] = [...record.active].find(([, other]) => isSameState(started, other)) ?? [];
+    if (existing !== undefined) {
+      const info = this.#infoOf(existing);
+      await dispose(fault);
+      return info;
+    }
     const id = ++this.#lastId;
-    record.active.set(id, { type: name, fields, fault });
+    record.active.set(id, started);
     this.note({ type: name, fields, id }, record);
     return this.#infoOf(id);
   }
@@ -142,8 +204,7 @@ export class NamedFaults {
     const { fault } = this.#existing(id);
     const record = this.#record;
     record.active.delete(id);
-    if (Symbol.asyncDispose in fault) await fault[Symbol.asyncDispose]();
-    else fault[Symbol.dispose]();
+    await dispose(fault);
     this.note({ type: "end", id }, record);
   }
 
@@ -168,7 +229,7 @@ export class NamedFaults {
     return hits === undefined ? { id, type, fields } : { id, type, fields, hits };
   }
 
-  #existing(id: number): { type: string; fields: Fields; fault: Fault } {
+  #existing(id: number): Started {
     const found = this.#record.active.get(id);
     if (found === undefined) throw new AdminError(404, `Fault ${id} does not exist`);
     return found;

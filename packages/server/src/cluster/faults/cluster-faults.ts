@@ -110,6 +110,11 @@ export class ClusterFaultControl implements ClusterFaults {
     return gate !== undefined && !gate.open && !gate.dead;
   }
 
+  /** Returns the current process of a node. A restart replaces it. */
+  processOf(node: NodeId): { readonly dead: boolean } {
+    return this.#gateOf(node);
+  }
+
   /**
    * Returns the runtime for a node's current process, or for its next process if the current one was killed. Only the
    * cluster calls this method.
