@@ -1,4 +1,4 @@
-import { NetworkError, ReachError } from "@pulsewire/runtime";
+import { NetworkError, ReachError, unbracketed } from "@pulsewire/runtime";
 import type { WebService } from "@pulsewire/runtime/web-service";
 import { isFromPulsar } from "@pulsewire/runtime/web-service";
 
@@ -97,7 +97,7 @@ function hostOf(address: string): string {
 }
 
 function normalized(host: string): string {
-  return host.replace(/^\[(.*)\]$/, "$1").toLowerCase();
+  return unbracketed(host).toLowerCase();
 }
 
 /** In a pattern, `*` stands for any text without a dot or colon. Without a port, all ports are allowed. */

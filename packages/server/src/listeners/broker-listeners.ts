@@ -14,6 +14,7 @@ import type { Broker } from "../broker/broker.ts";
 import type { BrokerSettings } from "../broker/settings/broker-settings.ts";
 import { listenBinary } from "./binary-listener.ts";
 import { answerConsole, isConsolePath, isStartPage, type ReadConsoleFile, toConsole } from "./console-pages.ts";
+import { listenAddressOf } from "./hostname.ts";
 import { authenticatedClient } from "./http-authentication.ts";
 import { answerStatus, STATUS_PATH } from "./status-page.ts";
 import { WebAccess, type WebAccessOptions } from "./web-access.ts";
@@ -182,7 +183,7 @@ export class BrokerListeners {
     for (const [index, { listener, field, host, port }] of options.listeners.bound.entries()) {
       const name: Name = `bound-${index}`;
       const isTls = field === "serviceUrlTls" || field === "webServiceUrlTls";
-      const place = { host: host.replace(/^\[|\]$/g, ""), port: ports?.get(name) ?? (first ? port : 0) };
+      const place = { host: listenAddressOf(host), port: ports?.get(name) ?? (first ? port : 0) };
       const security = isTls ? { tls } : {};
       const onClient = (channel: Channel): void => this.#accept(channel, { listener });
       const isBinary = field === "serviceUrl" || field === "serviceUrlTls";

@@ -1,3 +1,5 @@
+import { unbracketed } from "@pulsewire/runtime";
+
 /**
  * Parses `host` or `host:port`, and returns the host in normal form: lower case, without a final dot, IPv6 in brackets.
  * Returns undefined if the text has a different form.
@@ -32,4 +34,9 @@ export function isHostname(text: string): boolean {
 /** Returns whether a text is an origin as browsers send it: a scheme and a host, or `null`. */
 export function isOrigin(text: string): boolean {
   return text === "null" || /^[a-z][a-z\d+.-]*:\/\/[^/?#@\s]*\/?$/i.test(text);
+}
+
+/** Returns the address to listen on. An IPv6 address loses the brackets of URLs, and each form of `::` becomes that one. */
+export function listenAddressOf(host: string): string {
+  return unbracketed(host).replace(/^[0:]*:[0:]*:[0:]*$/, "::");
 }

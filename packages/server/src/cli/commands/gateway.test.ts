@@ -33,6 +33,13 @@ it("names the admin URL of the cluster, and guesses none from an unusual port", 
   expect(banner).toContain(`The gateway to ${serviceUrl} and ${adminUrl} is running.`);
 });
 
+it("listens on a host that has the brackets of a URL", async () => {
+  await using cluster = await startRunningCluster();
+  const banner = await bannerOf("--url", cluster.serviceUrl, "--admin-url", cluster.adminUrl, "--host", "[::1]");
+  expect(banner).toContain("pulsar://[::1]:");
+  expect(banner).not.toContain("other machines");
+});
+
 it.each([
   [[], "--public needs the topics that pages may use"],
   [["--allow-topics", " , "], "--public needs the topics that pages may use"],

@@ -1,4 +1,5 @@
 import type { Listener, Network } from "@pulsewire/runtime";
+import { listenAddressOf } from "../../listeners/hostname.ts";
 import type { ResolvedOptions } from "./resolved-options.ts";
 
 /** Rejects with a `NetworkError` if a cluster with these options could not listen now. */
@@ -18,6 +19,6 @@ function addressesOf(options: ResolvedOptions): { host: string; port: number }[]
   const ports = [port, httpPort, ...(controlPort ? [controlPort] : []), ...(tls ? [tlsPort, httpsPort] : [])];
   return [
     ...ports.map((port) => ({ host, port })),
-    ...listeners.bound.map(({ host, port }) => ({ host: host.replace(/^\[|\]$/g, ""), port })),
+    ...listeners.bound.map(({ host, port }) => ({ host: listenAddressOf(host), port })),
   ];
 }

@@ -12,3 +12,14 @@ it.each([
     expect([settings.managedLedgerCacheSizeMB, settings.maxMessagePublishBufferSizeInMB]).toEqual(sizes);
   },
 );
+
+it.each([
+  [{ host: "[::1]" }, "::1", "[::1]"],
+  [{ host: "::1" }, "::1", "[::1]"],
+  [{ host: "[::0]" }, "::", "localhost"],
+  [{ host: "0:0:0:0:0:0:0:0" }, "::", "localhost"],
+  [{ host: "[::]", advertisedAddress: "[2001:db8::1]" }, "::", "[2001:db8::1]"],
+  [{ host: "0.0.0.0" }, "0.0.0.0", "localhost"],
+])("listens with %j on %s, and advertises %s", (options, host, advertisedAddress) => {
+  expect(resolveOptions(options)).toMatchObject({ host, advertisedAddress });
+});
