@@ -8,6 +8,8 @@ import {
   useScalableTopic,
   useScalableTopics,
 } from "../cluster/topics/scalable-topics.ts";
+import { useTenants } from "../cluster/topics/use-tenants.ts";
+import { OwnTenants } from "../topics/own-tenants.tsx";
 import { ActionButton } from "../ui/action-button.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -19,14 +21,17 @@ const HASHES = 65_536;
 
 /** The scalable topics of Pulsar 5 with their segments. */
 export function ScalablePage(): ReactNode {
+  const tenants = useTenants().data;
+  const needsTenant = tenants?.refusal !== undefined && tenants.names.length === 0;
   return (
     <>
       <header className="head">
         <h1>Scalable topics</h1>
       </header>
+      <OwnTenants />
       <Loaded answer={useScalableTopics()} what="The list of scalable topics">
         {(topics) =>
-          topics.length === 0 ? (
+          topics.length === 0 && !needsTenant ? (
             <p className="soft">There are no scalable topics. The first client of Pulsar 5 that uses one creates it.</p>
           ) : (
             topics.map((topic) => <TopicCard key={topic} topic={topic} />)
@@ -94,8 +99,9 @@ function SegmentTree({ topic, segments }: { topic: string; segments: readonly Se
               aria-label={`Segment ${segment.id}${segment.isActive ? "" : ", sealed"}`}
               onClick={() => setChosen(segment)}
             >
+              <span>Segment </span>
               {segment.id}
-              {segment.isActive && <span className="soft"> {rate(segment.msgRateIn)}</span>}
+              {segment.isActive && <span className="soft"> · {rate(segment.msgRateIn)}</span>}
             </button>
           ))}
         </div>

@@ -22,6 +22,15 @@ test("names the subscription that keeps old ledgers", () => {
   expect(pinnedText({ ledgers, cursors: {} })).toBe("No subscription needs these messages.");
 });
 
+test("needs no empty ledger, and calls compaction no subscription", () => {
+  const done = "All subscriptions have acknowledged everything.";
+  expect(pinnedText({ ledgers: [ledger(5, 0)], cursors: { a: cursor("3:9") } })).toBe(done);
+  expect(pinnedText({ ledgers: [ledger(3, 10), ledger(5, 0)], cursors: { a: cursor("3:9") } })).toBe(done);
+  expect(pinnedText({ ledgers: [ledger(3, 10), ledger(5, 0)], cursors: { __compaction: cursor("3:2") } })).toBe(
+    "Compaction needs all of them until its next run.",
+  );
+});
+
 test("draws the last twelve confirmed entries, and the first four that wait", () => {
   expect(latestEntries({ lastConfirmed: -1, waiting: 0 })).toEqual([]);
   expect(latestEntries({ lastConfirmed: 1, waiting: 1 })).toEqual([0, 1, 2]);

@@ -1,3 +1,4 @@
+import { COMPACTION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import { counted, formatBytes, formatCount } from "@pulsewire/runtime/units";
 import { comparePositions, parsePosition } from "@pulsewire/workbench/topics/positions";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
@@ -60,9 +61,12 @@ export function pinnedText({ ledgers, cursors }: Pick<TopicStorage, "ledgers" | 
   const [slowest] = places.sort((a, b) => comparePositions(a.position, b.position));
   if (slowest === undefined) return "No subscription needs these messages.";
   const { ledgerId, entryId } = slowest.position;
-  const pinned = ledgers.filter((l) => l.ledgerId > ledgerId || (l.ledgerId === ledgerId && entryId + 1 < l.entries));
-  if (pinned.length === 0) return "All subscriptions have acknowledged everything.";
-  const needed = pinned.length === ledgers.length ? "all of them" : `the last ${formatCount(pinned.length)}`;
+  const first = ledgers.findIndex(
+    (l) => l.ledgerId >= ledgerId && l.entries > (l.ledgerId === ledgerId ? entryId + 1 : 0),
+  );
+  if (first < 0) return "All subscriptions have acknowledged everything.";
+  const needed = first === 0 ? "all of them" : `the last ${formatCount(ledgers.length - first)}`;
+  if (slowest.name === COMPACTION_CURSOR) return `Compaction needs ${needed} until its next run.`;
   if (slowest.name === "pulsar.dedup") return `Deduplication needs ${needed} until its next snapshot.`;
   return `The subscription ${slowest.name} still needs ${needed}.`;
 }

@@ -1,6 +1,6 @@
-import type { ConsumerStats, PublisherStats, SubscriptionStats } from "@pulsewire/client/admin";
+import type { ConsumerStats, PublisherStats, SubscriptionStats, TopicStats } from "@pulsewire/client/admin";
 import { counted, formatCount, formatDuration } from "@pulsewire/runtime/units";
-import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
+import { isCompacted, readersIn, subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, Suspense } from "react";
 import { useWaitingAge } from "../cluster/subscriptions/use-waiting-age.ts";
@@ -35,10 +35,10 @@ export function SubscriptionsPanel({ topic }: { topic: TopicRef }): ReactNode {
           )}
           {subscriptionsIn(stats).size === 0 && (
             <Notice title="This topic has no subscriptions">
-              <p>Without a subscription, the cluster deletes messages unless the namespace retains them.</p>
+              <p>Without a subscription, the cluster deletes messages unless a retention or compaction keeps them.</p>
             </Notice>
           )}
-          {Object.entries(stats.subscriptions).map(([name, subscription]) => (
+          {[...subscriptionsIn(stats)].map(([name, subscription]) => (
             <SubscriptionCard
               key={name}
               topic={topic}
@@ -48,11 +48,17 @@ export function SubscriptionsPanel({ topic }: { topic: TopicRef }): ReactNode {
               partitions={partitions}
             />
           ))}
+          <p className="soft">{otherCursorsText(stats)}</p>
           <Producers producers={stats.publishers} />
         </>
       )}
     </Loaded>
   );
+}
+
+function otherCursorsText(stats: TopicStats): string {
+  const readers = readersIn(stats) > 0 ? `${counted(readersIn(stats), "reader")} connected. ` : "";
+  return readers + (isCompacted(stats) ? "Compaction keeps the latest value of each key." : "");
 }
 
 interface SubscriptionCardProps {

@@ -1,7 +1,9 @@
 import { counted } from "@pulsewire/runtime/units";
 import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
+import { useAnswer } from "../cluster/access/use-answer.ts";
 import { usePreview } from "../cluster/access/use-preview.ts";
+import { brokerSettings } from "../cluster/changes/policies.ts";
 import { createTopic, mistakeInPartitions, mistakeInTopic } from "../cluster/changes/resources.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { Confirm } from "../ui/confirm.tsx";
@@ -31,7 +33,9 @@ export function NewTopicDialog({ like, panel, onClose }: NewTopicProps): ReactNo
   const domain = isPersistent ? "persistent" : "non-persistent";
   const topic =
     (name.mistake ?? count.mistake) ? undefined : parseTopic(`${domain}://${namespace}/${name.value.trim()}`);
-  const preview = usePreview(topic && { text: effectText(topic, partitions), change: createTopic(topic, partitions) });
+  const deletesIdle = useAnswer(["broker-settings"], brokerSettings).data?.brokerDeleteInactiveTopicsEnabled;
+  const effect = topic && { text: effectText(topic, partitions, deletesIdle), change: createTopic(topic, partitions) };
+  const preview = usePreview(effect);
   const open = (): void => topic && openView(topicView(topic, panel));
   const namespaces = [...new Set([...listed, namespace])];
   return (
@@ -46,11 +50,12 @@ export function NewTopicDialog({ like, panel, onClose }: NewTopicProps): ReactNo
   );
 }
 
-function effectText({ name, isPersistent }: TopicRef, partitions: number): string {
+function effectText({ name, isPersistent }: TopicRef, partitions: number, deletesIdle: string | undefined): string {
   const parts =
     partitions === 0 ? "without partitions, which cannot be added later" : `with ${counted(partitions, "partition")}`;
   const keeping = isPersistent
     ? "It keeps messages only for its subscriptions, or if a retention is set."
     : "It delivers messages only to the consumers that are connected.";
-  return `Creates ${name} ${parts}. ${keeping} By default, a cluster deletes a topic that has neither subscriptions nor producers for a minute.`;
+  const idle = `This cluster ${deletesIdle === "true" ? "deletes" : "keeps"} unused topics, unless a policy says otherwise.`;
+  return `Creates ${name} ${parts}. ${keeping} ${deletesIdle ? idle : "A cluster can be set to delete unused topics."}`;
 }

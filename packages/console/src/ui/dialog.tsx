@@ -12,9 +12,13 @@ export function Dialog({ title, onClose, children }: DialogProps): ReactNode {
   const id = useId();
   useEffect(() => {
     const { current } = dialog;
+    const opener = document.activeElement;
     current?.showModal();
     current?.querySelector<HTMLElement>("[data-first]")?.focus();
-    return () => current?.close();
+    return () => {
+      current?.close();
+      keepFocus(opener);
+    };
   }, []);
   return (
     <dialog ref={dialog} aria-labelledby={id} onClose={onClose}>
@@ -27,4 +31,18 @@ export function Dialog({ title, onClose, children }: DialogProps): ReactNode {
       {children}
     </dialog>
   );
+}
+
+/** Gives the focus to the page's content once the effect of a dialog removes or disables the button that has opened it. */
+function keepFocus(opener: Element | null): void {
+  const check = (): void => {
+    const { activeElement, body } = document;
+    if (activeElement === opener && !opener?.matches("body, :disabled")) return;
+    observer.disconnect();
+    if (document.hasFocus() && [body, opener].includes(activeElement))
+      document.getElementById("main")?.focus({ preventScroll: true });
+  };
+  const observer = new MutationObserver(check);
+  observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ["disabled"] });
+  check();
 }

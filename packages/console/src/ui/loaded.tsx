@@ -53,12 +53,14 @@ export function Loaded<T>({ answer: { data, error }, what, remedy, children }: L
 }
 
 function SignIn({ reason }: { reason: string }): ReactNode {
-  const { signIn } = useConnected();
+  const { signIn, cluster } = useConnected();
   const token = useField("", (text) => (/^[ -~]+$/.test(text) ? undefined : "Enter a token."));
   const action = useAction();
+  // Pulsar has the same words for every bad token.
+  const why = /^(Failed to authenticate|Authentication required)/.test(reason) ? "It may have expired." : reason;
   return (
     <Notice title="This cluster needs a token">
-      <p>{reason}</p>
+      {"authorization" in cluster.headers && <p>The cluster has rejected your token. {why}</p>}
       <Form action={action} verb="Sign in" task={{ run: async () => signIn(token.value.trim()) }}>
         <TextField label="Token" type="password" {...token} />
       </Form>

@@ -1,5 +1,6 @@
 import { openEntries } from "@pulsewire/workbench/subscriptions/backlog";
 import { entriesIn, type Position, positionIn } from "@pulsewire/workbench/topics/positions";
+import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { partitionNames, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { useAnswer } from "../access/use-answer.ts";
@@ -15,7 +16,7 @@ const SAMPLE = 10;
  */
 export function useBatchSize(topic: TopicRef, { stats, partitions }: TopicState): number {
   const backlog = backlogOf(stats);
-  const [slowest = ""] = Object.entries(stats.subscriptions).find(([, { msgBacklog }]) => msgBacklog === backlog) ?? [];
+  const [slowest = ""] = [...subscriptionsIn(stats)].find(([, { msgBacklog }]) => msgBacklog === backlog) ?? [];
   const enabled = backlog > 0 && !stats.offloadedStorageSize;
   const { data = 0 } = useAnswer(
     ["batch-size", topic.name],

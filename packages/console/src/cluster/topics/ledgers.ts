@@ -1,6 +1,8 @@
 import type { InternalStats } from "@pulsewire/client/admin";
+import { COMPACTION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import { adminPath } from "@pulsewire/protocol/rest-paths";
-import { ledgerSizes, parsePosition } from "@pulsewire/workbench/topics/positions";
+import { cursorOf, ledgerSizes, parsePosition } from "@pulsewire/workbench/topics/positions";
+import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 
@@ -85,6 +87,7 @@ export function bookiesOfEntry(ledger: Pick<StoredLedger, "fragments" | "quorums
 
 export interface TopicStorage {
   readonly ledgers: readonly StoredLedger[];
+  /** The cursors that keep entries, which those of readers do not. */
   readonly cursors: InternalStats["cursors"];
   /** All bookies of the cluster, in order. */
   readonly bookies: readonly string[];
@@ -106,7 +109,12 @@ export function useStorage({ name }: TopicRef): Answer<TopicStorage> {
       const used = ledgers.flatMap(({ fragments }) => fragments.flatMap(({ bookies }) => bookies));
       // Only super users can list the bookies. Others see those that store this topic.
       const all = await admin.bookies.list({ signal }).catch(() => []);
-      return { ledgers, cursors: stats.cursors, bookies: [...new Set([...all, ...used])].sort(byNumber) };
+      const subscriptions = subscriptionsIn(await admin.topics.stats(name, { signal }));
+      const own = [...subscriptions.keys(), COMPACTION_CURSOR].map((key) => cursorOf(stats.cursors, key));
+      const keeping = Object.entries(stats.cursors).filter(
+        ([key, one]) => own.includes(one) || key.startsWith("pulsar."),
+      );
+      return { ledgers, cursors: Object.fromEntries(keeping), bookies: [...new Set([...all, ...used])].sort(byNumber) };
     },
     { everyMs: 1000 },
   );

@@ -2,7 +2,7 @@ import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { each, ifExists } from "@pulsewire/workbench/admin/requests";
 import type { Cluster } from "../access/cluster.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
-import { useNamespaces } from "./use-topics.ts";
+import { namespacesOf } from "./use-topics.ts";
 
 /** A part of a scalable topic. */
 export interface Segment {
@@ -54,11 +54,11 @@ export async function scalableTopicsOf(
 
 /** Returns the names of all scalable topics. */
 export function useScalableTopics(): Answer<string[]> {
-  const { data: namespaces } = useNamespaces();
-  return useAnswer(["scalable", namespaces], (cluster, signal) => scalableTopicsOf(cluster, namespaces ?? [], signal), {
-    everyMs: 3000,
-    enabled: namespaces !== undefined,
-  });
+  return useAnswer(
+    ["topics", "scalable"],
+    async (cluster, signal) => scalableTopicsOf(cluster, await namespacesOf(cluster, signal), signal),
+    { everyMs: 3000 },
+  );
 }
 
 /** Returns the segments and subscriptions of a scalable topic. */
