@@ -188,6 +188,20 @@ it("takes a reader for no subscription, in the list, the details and the questio
   expect((await topics("delete", "orders", "--force"))[1]).toContain("1 subscription with a backlog of 1 entry,");
 });
 
+it("counts the open letters of a topic with any name, and leaves out those that are dismissed", async () => {
+  const properties = { REAL_TOPIC: "persistent://public/default/orders", ORIGIN_MESSAGE_ID: "1:1:-1" };
+  await admin.subscriptions.create("orders", "billing");
+  await admin.subscriptions.create("attic", "dead-letters");
+  const producer = await client.createProducer({ topic: "attic" });
+  await Promise.all(["a", "b", "c"].map((data) => producer.send({ data, properties })));
+  for (let i = 0; i < 4; i++) await producer.send({ data: "d", properties: i === 0 ? {} : properties });
+  const flags = ["--url", cluster.serviceUrl, "--admin-url", cluster.adminUrl, "--dead-letter-topic", "attic"];
+  await runCli("dead-letters", "orders", "billing", ...flags, "--dismiss", "--count", "2", "--yes");
+  expect((await topics())[1]).toMatch(/attic .* 4 open letters/);
+  expect(await json("attic")).toMatchObject({ backlogEntries: 5, openLetters: { count: 4, isEstimate: false } });
+  expect(await json("orders")).not.toHaveProperty("openLetters");
+});
+
 it("rejects the names that the console rejects", async () => {
   expect(await topics("create", "__mine")).toEqual([1, expect.stringContaining("belong to the cluster's own topics")]);
   expect(await topics("create", "orders-partition-3")).toEqual([1, expect.stringContaining("Only partitions have")]);

@@ -210,6 +210,14 @@ export function testReturns(test: ReturnType<typeof testIn>): void {
     expect(await scene.resend("--yes")).toEqual([0, expect.stringContaining("Sent back 1 of 1")]);
   });
 
+  test("does not take the retries in a topic with any name for dead letters", async (scene) => {
+    await scene.admin.subscriptions.create(scene.named("later"), "s");
+    await scene.bury("later", ["a retry"], { REAL_SUBSCRIPTION: "s", RECONSUMETIMES: "1" });
+    await scene.bury("attic", ["a letter"], { REAL_SUBSCRIPTION: "s", RECONSUMETIMES: "1" });
+    expect(await scene.values("--dead-letter-topic", scene.named("later"))).toEqual([]);
+    expect(await scene.values("--dead-letter-topic", scene.named("attic"))).toEqual(["a letter"]);
+  });
+
   test("finishes an interrupted return without a second copy, whatever the next one selects", async (scene) => {
     const all = numbered(30);
     await scene.admin.topics.createPartitioned(scene.named("jobs-s-DLQ"), 2);
@@ -222,7 +230,9 @@ export function testReturns(test: ReturnType<typeof testIn>): void {
       expect(await scene.run("--redrive", "--yes", "--count", "15")).toEqual([1, expect.stringContaining("0 of 15")]);
     }
     expect(await scene.values()).toEqual(all.slice(2));
+    expect((await scene.run())[1]).toContain("A return is unfinished");
     expect((await scene.run("--redrive", "--yes", "--count", "3"))[1]).toContain("Sent back 3 of 3");
+    expect((await scene.run())[1]).not.toContain("unfinished");
     expect(await scene.values()).toEqual(all.slice(17));
     {
       using _ = loseTheMarks(scene);

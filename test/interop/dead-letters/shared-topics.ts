@@ -61,6 +61,16 @@ export function testSharedTopics(test: ReturnType<typeof testIn>): void {
     expect((await scene.run())[1]).toContain("1 returned letter waits");
   });
 
+  test("shares no dead-letter topic between two queues", async (scene) => {
+    for (const name of ["jobs", "mail", "audit"]) {
+      await scene.admin.subscriptions.create(scene.named(name), "workers");
+      await scene.bury(`${name}-workers-DLQ`, [name], { REAL_TOPIC: scene.named(name), REAL_SUBSCRIPTION: "workers" });
+      if (name !== "audit") await scene.admin.topics.create(scene.named(`${name}-workers-STARTS`));
+    }
+    const [, list] = await scene.runFor(scene.topic, "workers");
+    expect(list).toMatch(/Looked in \S+jobs-workers-DLQ, \S+audit-workers-DLQ\./);
+  });
+
   test("shares letters that can be imported only in the list, until their topic is named", async (scene) => {
     const mail = await topicElsewhere(scene);
     const properties = { REAL_TOPIC: scene.topic, REAL_SUBSCRIPTION: "s", ORIGIN_MESSAGE_ID: "1:1:-1" };

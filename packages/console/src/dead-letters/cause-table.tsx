@@ -41,6 +41,11 @@ export function CauseTable({ causes, onFilter }: CauseTableProps): ReactNode {
     <>
       <header className="foot">
         <h2>{causes.length > ROWS_MAX ? `The ${ROWS_MAX} most frequent causes` : counted(causes.length, "cause")}</h2>
+        {causes.some(({ text }) => text?.includes("#")) && (
+          <span className="soft">
+            A # stands for numbers that differ. To pick one, filter as in letter.message ~ 404
+          </span>
+        )}
       </header>
       <DataTable label="Causes" columns={columns} rows={causes.slice(0, ROWS_MAX)} keyOf={({ filter }) => filter} />
     </>

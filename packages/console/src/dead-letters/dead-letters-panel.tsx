@@ -7,16 +7,16 @@ import {
   findOpenLetters,
   isReturnable,
   type LetterGroup,
+  matchingLetters,
   type OpenLetters,
 } from "@pulsewire/workbench/letters/open-letters";
 import { type Returning, returnLetters } from "@pulsewire/workbench/letters/return-letters";
-import { findWaitingCopies, type WaitingCopies } from "@pulsewire/workbench/letters/waiting-copies";
-import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
+import { findWaitingCopies, unfinishedText, type WaitingCopies } from "@pulsewire/workbench/letters/waiting-copies";
+import { errorTextOf, shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
 import { partitionNames, shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo, useState } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useSettled } from "../cluster/access/use-settled.ts";
-import { matchingLetters } from "../cluster/messages/matching-letters.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { FilterBar, useFilter } from "../ui/filter-bar.tsx";
@@ -34,6 +34,7 @@ interface Found {
   readonly all: OpenLetters;
   readonly open: OpenLetters;
   readonly waiting: readonly WaitingCopies[];
+  readonly unfinished: string | undefined;
   readonly text: string;
   readonly filter: WatchedFilter;
 }
@@ -52,14 +53,10 @@ export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
       const waiting = await findWaitingCopies(cluster, partitionNames(topic, partitions ?? 0), {
         before: before?.waiting,
       });
-      if (all === before?.all && filter === before.filter) return { ...before, waiting };
-      return {
-        all,
-        waiting,
-        text,
-        filter,
-        open: text === "" ? all : await matchingLetters(cluster, topic, all, filter, signal),
-      };
+      const unfinished = all.total > 0 ? await unfinishedText(cluster, topic.name) : undefined;
+      if (all === before?.all && filter === before.filter) return { ...before, waiting, unfinished };
+      const open = text === "" ? all : await matchingLetters(cluster, topic, all, filter.matches, signal);
+      return { all, waiting, unfinished, text, filter, open };
     },
     { everyMs: 2000, enabled: partitions !== undefined && !isBusy && problem === undefined },
   );
@@ -80,6 +77,7 @@ export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
         <Loaded answer={answer} what="The list of dead letters">
           {(found) => (
             <>
+              {found.unfinished && <p className="warn filter-help">{found.unfinished}</p>}
               {found.waiting.map((waiting) => (
                 <WaitingNotice key={`${waiting.topic.name} ${waiting.subscription}`} waiting={waiting} act={act} />
               ))}
@@ -178,13 +176,16 @@ function groupsOf(letters: readonly Letter[]): ReturnPlan["groups"] {
 }
 
 /** Number of characters of an error that leave room for the value. */
-const ERROR_LENGTH_MAX = 48;
+const ERROR_LENGTH_MAX = 64;
 
 const ERROR_COLUMN: Column<Letter> = {
   title: "Error",
   isExtra: true,
   cell: (letter) => {
-    const text = errorTextOf(letter)?.slice(0, 1000) ?? "–";
+    const text =
+      shortErrorOf(letter)
+        ?.replace(/^.*?: the value cannot be decoded: /, "")
+        .slice(0, 1000) ?? "–";
     return <span title={text}>{text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text}</span>;
   },
 };

@@ -1,9 +1,8 @@
-import { isLetterTopic } from "@pulsewire/workbench/topics/topic-name";
 import { onDemand, type TopicPanel } from "../views/page.ts";
 
 export const deadLettersPanel: TopicPanel = {
   id: "letters",
   title: "Dead letters",
-  isFor: isLetterTopic,
+  isFor: (_topic, isLetterTopic) => isLetterTopic,
   Content: onDemand(async () => (await import("./dead-letters-panel.tsx")).DeadLettersPanel),
 };

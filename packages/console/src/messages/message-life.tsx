@@ -24,7 +24,7 @@ export function MessageLife({ topic, message }: { topic: TopicRef; message: Seen
     { everyMs: 1000, enabled: topic.isPersistent },
   );
   const dueMs = useEntry(message, topic.isPersistent).data?.dueMs;
-  const subscriptions = useSubscriptions(topic);
+  const subscriptions = useSubscriptions(topic, [message]);
   const { named } = useNamedLetterTopic(topic);
   const progress = useProgress({ topic, partitions: [message.topic], subscriptions, named });
   return (
@@ -73,6 +73,10 @@ function stateText(state: TimedState, { batchSize }: SeenMessage): ReactNode {
       return "acknowledged";
     case "open":
       return state.isRead ? "delivered, waiting for its acknowledgement" : "not delivered yet";
+    case "open-letter":
+      return "open, waiting to be returned";
+    case "closed-letter":
+      return "returned or dismissed";
     case "batch":
       return `at least one of the ${formatCount(batchSize)} messages of its batch is not acknowledged. The cluster does not say which.`;
     case "delayed":

@@ -1,3 +1,5 @@
+import { KEEPING_SUBSCRIPTION } from "@pulsewire/protocol/letters";
+import { isLetter } from "@pulsewire/workbench/letters/letter";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
@@ -18,13 +20,12 @@ import { Select, TextField } from "../ui/fields.tsx";
 import { topicBeside } from "../ui/way-back.tsx";
 import { useViewState } from "../views/view-state.tsx";
 
-/** Returns the subscriptions of a topic in alphabetical order, those of readers last. */
-export function useSubscriptions(topic: TopicRef): string[] {
-  const all = useTopic(topic).data?.stats.subscriptions ?? {};
-  const names = topic.isPersistent ? Object.keys(all).filter((name) => name !== RETURNED) : [];
-  const keeping = subscriptionsIn({ subscriptions: all });
-  const rankOf = (name: string): number => (keeping.has(name) ? 0 : 1);
-  return names.sort().sort((a, b) => rankOf(a) - rankOf(b));
+/** Returns the subscriptions of a topic in alphabetical order. For dead letters, the first tells whether they are open. */
+export function useSubscriptions(topic: TopicRef, messages: readonly SeenMessage[]): string[] {
+  const { subscriptions = {} } = useTopic(topic).data?.stats ?? {};
+  const names = [...subscriptionsIn({ subscriptions }).keys()].filter((name) => name !== RETURNED).sort();
+  const first = messages.some((message) => isLetter(message, subscriptions)) ? [KEEPING_SUBSCRIPTION] : [];
+  return topic.isPersistent ? [...new Set([...first, ...names])] : [];
 }
 
 /** Returns the dead-letter topic that the URL names, and its field. A short name is in the namespace of `topic`. */
@@ -41,7 +42,7 @@ export function useStateColumn(
   topic: TopicRef,
   messages: readonly SeenMessage[],
 ): { column: Column<SeenMessage> | undefined; choice: ReactNode } {
-  const names = useSubscriptions(topic);
+  const names = useSubscriptions(topic, messages);
   const [wanted, choose] = useViewState("subscription");
   const subscription = wanted || (names[0] ?? "");
   const isShown = topic.isPersistent && subscription !== "";
@@ -89,6 +90,8 @@ const LABELS: Readonly<Record<TimedState["kind"], readonly [text: string, tone: 
   retrying: ["retrying", "warn"],
   dead: ["dead letter", "bad"],
   closed: ["returned or dismissed", "soft"],
+  "open-letter": ["open", ""],
+  "closed-letter": ["returned or dismissed", "soft"],
   unknown: ["unknown", "soft"],
 };
 

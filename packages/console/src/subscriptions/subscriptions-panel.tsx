@@ -1,4 +1,4 @@
-import type { ConsumerStats, PublisherStats, SubscriptionStats, TopicStats } from "@pulsewire/client/admin";
+import type { ConsumerStats, PublisherStats, SubscriptionStats } from "@pulsewire/client/admin";
 import { counted, formatCount, formatDuration } from "@pulsewire/runtime/units";
 import { isCompacted, readersIn, subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
@@ -48,17 +48,15 @@ export function SubscriptionsPanel({ topic }: { topic: TopicRef }): ReactNode {
               partitions={partitions}
             />
           ))}
-          <p className="soft">{otherCursorsText(stats)}</p>
           <Producers producers={stats.publishers} />
+          <p className="soft">
+            {readersIn(stats) > 0 && `${counted(readersIn(stats), "reader")} connected. `}
+            {isCompacted(stats) && "Compaction keeps the latest value of each key."}
+          </p>
         </>
       )}
     </Loaded>
   );
-}
-
-function otherCursorsText(stats: TopicStats): string {
-  const readers = readersIn(stats) > 0 ? `${counted(readersIn(stats), "reader")} connected. ` : "";
-  return readers + (isCompacted(stats) ? "Compaction keeps the latest value of each key." : "");
 }
 
 interface SubscriptionCardProps {

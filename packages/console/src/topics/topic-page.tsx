@@ -2,6 +2,7 @@ import { counted, formatBytes, formatCount } from "@pulsewire/runtime/units";
 import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { useParams } from "@tanstack/react-router";
 import { type ReactNode, Suspense } from "react";
+import { useIsLetterTopic } from "../cluster/messages/use-letters.ts";
 import { useBatchSize } from "../cluster/subscriptions/use-batch-size.ts";
 import { currentRate, ratesOf } from "../cluster/topics/history.ts";
 import { backlogOf, type TopicState, useTopic } from "../cluster/topics/use-topic.ts";
@@ -89,7 +90,7 @@ function TopicHeader({ topic, partitions, isSending }: TopicHeaderProps): ReactN
 }
 
 function Figures({ topic, state }: { topic: TopicRef; state: TopicState }): ReactNode {
-  const { stats, history } = state;
+  const { stats, history, open } = state;
   const backlog = backlogOf(stats);
   const batchSize = useBatchSize(topic, state);
   const isBatched = batchSize > 1;
@@ -104,14 +105,18 @@ function Figures({ topic, state }: { topic: TopicRef; state: TopicState }): Reac
       <Figure title="Out" value={rate(currentRate(history, (s) => s.delivered))}>
         <Sparkline values={rates.out} color="c2" />
       </Figure>
-      <Figure
-        title={isBatched ? "Backlog in messages" : "Backlog in entries"}
-        value={isBatched ? `≈ ${formatCount(backlog * batchSize)}` : formatCount(backlog)}
-        note={isBatched ? `in ${entryCount(backlog)}` : undefined}
-        help={`What the slowest subscription has not acknowledged. ${ENTRY_HELP}`}
-      >
-        <Sparkline values={backlogs} color="warn" />
-      </Figure>
+      {open?.letters === undefined ? (
+        <Figure
+          title={isBatched ? "Backlog in messages" : "Backlog in entries"}
+          value={isBatched ? `≈ ${formatCount(backlog * batchSize)}` : formatCount(backlog)}
+          note={isBatched ? `in ${entryCount(backlog)}` : undefined}
+          help={`What the slowest subscription has not acknowledged. ${ENTRY_HELP}`}
+        >
+          <Sparkline values={backlogs} color="warn" />
+        </Figure>
+      ) : (
+        <Figure title="Open letters" value={`${open.isEstimate ? "≈ " : ""}${formatCount(open.letters)}`} />
+      )}
       <Figure title="Stored" value={formatBytes(stats.storageSize)}>
         {offloaded > 0 ? `${formatBytes(offloaded)} offloaded` : `${counted(stats.msgInCounter, "message")} received`}
       </Figure>
@@ -124,7 +129,7 @@ interface FigureProps {
   value: string;
   note?: string | undefined;
   help?: string;
-  children: ReactNode;
+  children?: ReactNode;
 }
 
 function Figure({ title, value, note, help, children }: FigureProps): ReactNode {
@@ -145,7 +150,9 @@ function Figure({ title, value, note, help, children }: FigureProps): ReactNode 
 function Panels({ topic }: { topic: TopicRef }): ReactNode {
   const { topicPanels } = useFeatures();
   const { panel: id } = useParams({ strict: false }) as { panel?: string };
-  const panels = topicPanels.filter(({ isFor }) => isFor?.(topic) !== false);
+  const isLetterTopic = useIsLetterTopic(topic);
+  const panels = topicPanels.filter(({ isFor }) => isFor?.(topic, isLetterTopic === true) !== false);
+  const missing = isLetterTopic === undefined ? <Loading /> : <Notice title="This topic has no such part" />;
   const current = panels.find((panel) => panel.id === id);
   return (
     <>
@@ -156,9 +163,7 @@ function Panels({ topic }: { topic: TopicRef }): ReactNode {
           </ViewLink>
         ))}
       </nav>
-      <Suspense fallback={<Loading />}>
-        {current === undefined ? <Notice title="This topic has no such part" /> : <current.Content topic={topic} />}
-      </Suspense>
+      <Suspense fallback={<Loading />}>{current === undefined ? missing : <current.Content topic={topic} />}</Suspense>
     </>
   );
 }

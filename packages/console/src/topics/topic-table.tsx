@@ -20,7 +20,7 @@ interface Figure {
   readonly of: (state: TopicState) => number | undefined;
   /** What to sort by until then. */
   readonly estimate?: (state: TopicState) => number;
-  readonly shown: (value: number) => ReactNode;
+  readonly shown: (value: number, state: TopicState) => ReactNode;
 }
 
 // A rate needs two samples. The broker's own rate is that of an earlier minute, so it is 0 for a topic that has just got busy.
@@ -42,8 +42,13 @@ const FIGURES: readonly Figure[] = [
   {
     id: "backlog",
     title: "Backlog in entries",
-    of: ({ stats }) => backlogOf(stats),
-    shown: (backlog) => <span className={backlog > 0 ? "warn" : ""}>{formatCount(backlog)}</span>,
+    of: ({ stats, open }) => open?.letters ?? backlogOf(stats),
+    shown: (value, { open }) => (
+      <span className={value > 0 ? "warn" : ""}>
+        {open?.isEstimate && "≈ "}
+        {open?.letters === undefined ? formatCount(value) : counted(value, "open letter")}
+      </span>
+    ),
   },
   {
     id: "subscriptions",
@@ -117,5 +122,5 @@ function FigureCell({ topic, figure }: { topic: ListedTopic; figure: Figure }): 
   const { data } = useTopic(topic, 3000);
   if (data === undefined) return <span className="faint">…</span>;
   const value = figure.of(data);
-  return value === undefined ? "–" : figure.shown(value);
+  return value === undefined ? "–" : figure.shown(value, data);
 }

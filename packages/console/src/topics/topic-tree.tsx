@@ -1,8 +1,7 @@
 import { formatCount } from "@pulsewire/runtime/units";
-import { isLetterTopic, type ListedTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
+import { type ListedTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react";
-import { useLetterCount } from "../cluster/messages/use-letters.ts";
 import { backlogOf, useTopic } from "../cluster/topics/use-topic.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { CheckField } from "../ui/fields.tsx";
@@ -168,8 +167,8 @@ function TopicLine({ topic, isFavourite }: { topic: ListedTopic; isFavourite: bo
 /** The backlog of a topic. Returned letters stay in the backlog, so a dead-letter topic shows its open letters instead. */
 function Badge({ topic }: { topic: ListedTopic }): ReactNode {
   const { data } = useTopic(topic, 5000);
-  const { data: open, error } = useLetterCount(topic, data?.partitions);
-  if (data === undefined || (open === undefined && error === null && isLetterTopic(topic))) return null;
+  if (data === undefined) return null;
+  const { open } = data;
   const hasLetters = open?.letters !== undefined;
   const value = open?.letters ?? backlogOf(data.stats);
   return (

@@ -28,7 +28,7 @@ export interface TopicPanel {
   readonly id: string;
   readonly title: string;
   /** Whether the panel makes sense for a topic. Default: for all topics. */
-  readonly isFor?: (topic: TopicRef) => boolean;
+  readonly isFor?: (topic: TopicRef, isLetterTopic: boolean) => boolean;
   readonly Content: Content<{ topic: TopicRef }>;
 }
 

@@ -1,7 +1,8 @@
 import { deadLetterTopic } from "@pulsewire/protocol/letters";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { counted, formatCount } from "@pulsewire/runtime/units";
-import { isLetterTopic } from "@pulsewire/workbench/topics/topic-name";
+import { unfinishedText } from "@pulsewire/workbench/letters/waiting-copies";
+import { isLetterTopic, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 import { topicNamed } from "../target/find-topic.ts";
@@ -88,6 +89,10 @@ export function runDeadLetters(
     }
     noteForeign();
     noteMissing();
+    for (const name of new Set(places.stretches.map(({ name }) => wholeName(name)))) {
+      const unfinished = await unfinishedText(cluster, name);
+      if (unfinished !== undefined) note(`${shownTopic(name)}: ${unfinished}`);
+    }
     await noteAdvice(waiting);
     return 0;
   });

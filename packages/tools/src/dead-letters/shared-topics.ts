@@ -1,7 +1,13 @@
 // With `retryEnable`, a consumer of several topics names its dead-letter topic and its retry topic after the first one.
 // The cluster does not store which topics that consumer has, so only the letters tell.
 import { PulsarError } from "@pulsewire/client";
-import { deadLetterTopic, hasCredibleOrigin, LETTER, retryLetterTopic } from "@pulsewire/protocol/letters";
+import {
+  deadLetterTopic,
+  hasCredibleOrigin,
+  LETTER,
+  retryLetterTopic,
+  STARTS_SUFFIX,
+} from "@pulsewire/protocol/letters";
 import { each } from "@pulsewire/workbench/admin/requests";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { isLetterTopicOf, type Origin, sourceWithin } from "@pulsewire/workbench/letters/letter-topics";
@@ -65,12 +71,15 @@ export async function findSharedTopics(cluster: Cluster, origin: Origin): Promis
 /** Returns the other topics after which a dead-letter topic of the subscription is named. */
 function firstTopicsIn(names: ReadonlySet<string>, origin: Origin): string[] {
   const suffix = deadLetterTopic("", origin.subscription);
+  const isQueue = (name: string): boolean => origin.subscription === "workers" && names.has(name + STARTS_SUFFIX);
   return [...names].sort().flatMap((name) => {
     const topic = name.endsWith(suffix) ? parseTopic(name) : undefined;
     if (topic === undefined || isLetterTopicOf(topic, origin)) return [];
     const first = name.slice(0, -suffix.length);
     // No client shares the topic of a partition. A consumer of letters makes copies of them, with the first origin.
     if (wholeName(first) !== first || first.endsWith(suffix)) return [];
+    // The workers of a queue consume only that queue, although all name their subscription alike.
+    if (isQueue(first) && isQueue(wholeName(origin.topic.name))) return [];
     const isNear = topic.namespace === origin.topic.namespace;
     return isNear || names.has(retryLetterTopic(first, origin.subscription)) ? [first] : [];
   });

@@ -64,7 +64,7 @@ export async function readDetails(
 ): Promise<TopicDetails> {
   const contents = await readTopic(cluster.admin, topic.name, { partitions });
   if (contents === undefined) throw new UsageError(`The topic ${topic.name} does not exist`);
-  const summary = summaryOf(contents, meter);
+  const summary = await summaryOf(cluster, contents, meter);
   const subscriptions = subscriptionsOf(contents);
   const ages = summary.backlogEntries === 0 ? undefined : await agesOf(cluster.admin, contents, clock);
   const names = subscriptions.size === 0 ? [] : await cluster.admin.topics.list(topic.namespace).catch(unlessRejected);

@@ -46,7 +46,7 @@ export async function readList(
   const rows = await each(wanted, async ({ name, isPartitioned }): Promise<ListRow[]> => {
     try {
       const contents = await readTopic(admin, name, isPartitioned ? {} : { partitions: 0 });
-      return contents === undefined ? [] : [summaryOf(contents, meter)];
+      return contents === undefined ? [] : [await summaryOf(cluster, contents, meter)];
     } catch (error) {
       if (isUnaddressable(error)) return [{ topic: name, error: `no URL of the admin API can name ${name}` }];
       if (!(error instanceof AdminError)) throw error;

@@ -1,4 +1,8 @@
+import { ifAllowed } from "@pulsewire/workbench/admin/requests";
+import type { Cluster } from "@pulsewire/workbench/cluster";
+import { countOpenLetters } from "@pulsewire/workbench/letters/open-letters";
 import { clientsOf, subscriptionsOf, type TopicContents } from "@pulsewire/workbench/topics/contents";
+import { isLetterTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
 import type { RateMeter } from "./rate-meter.ts";
 
 /** The figures of a topic, summed up over its partitions. */
@@ -13,10 +17,12 @@ export interface TopicSummary {
   readonly messagesOutPerSecond: number;
   /** The largest backlog of a subscription. */
   readonly backlogEntries: number;
+  /** Only for a dead-letter topic, whose backlog includes the returned and dismissed letters. */
+  readonly openLetters?: { readonly count: number; readonly isEstimate: boolean };
   readonly sizeBytes: number;
 }
 
-export function summaryOf(contents: TopicContents, meter: RateMeter): TopicSummary {
+export async function summaryOf(cluster: Cluster, contents: TopicContents, meter: RateMeter): Promise<TopicSummary> {
   const { name: topic, partitions } = contents;
   const parts = contents.parts.map(({ stats }) => stats);
   const backlogs = [...subscriptionsOf(contents).values()].map((all) => sum(all, "msgBacklog"));
@@ -29,7 +35,15 @@ export function summaryOf(contents: TopicContents, meter: RateMeter): TopicSumma
     messagesOutPerSecond: meter.rate([topic, "out"], sum(parts, "msgOutCounter"), sum(parts, "msgRateOut")),
     backlogEntries: backlogs.reduce((most, backlog) => Math.max(most, backlog), 0),
     sizeBytes: sum(parts, "storageSize"),
+    ...(await openLettersOf(cluster, contents)),
   };
+}
+
+async function openLettersOf(cluster: Cluster, contents: TopicContents): Promise<Pick<TopicSummary, "openLetters">> {
+  const topic = parseTopic(contents.name);
+  if (!topic?.isPersistent || !isLetterTopic(topic, [...subscriptionsOf(contents).keys()])) return {};
+  const open = await ifAllowed(countOpenLetters(cluster, topic, contents.partitions, undefined));
+  return open?.letters === undefined ? {} : { openLetters: { count: open.letters, isEstimate: open.isEstimate } };
 }
 
 export function sum(all: readonly Readonly<Record<string, unknown>>[], field: string): number {

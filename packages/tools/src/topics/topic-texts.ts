@@ -19,7 +19,7 @@ const TOPICS: readonly Column<ListRow>[] = [
   figure("SUBS", ({ subscriptionCount }) => formatCount(subscriptionCount)),
   figure("IN/S", ({ messagesInPerSecond }) => formatRate(messagesInPerSecond)),
   figure("OUT/S", ({ messagesOutPerSecond }) => formatRate(messagesOutPerSecond)),
-  figure("BACKLOG", ({ backlogEntries }) => entries(backlogEntries)),
+  figure("BACKLOG", (summary) => lettersText(summary) ?? entries(summary.backlogEntries)),
   figure("SIZE", ({ sizeBytes }) => formatBytes(sizeBytes)),
 ];
 
@@ -69,6 +69,10 @@ function entries(count: number): string {
   return count === 0 ? "0" : counted(count, "entry", "entries");
 }
 
+function lettersText({ openLetters: open }: TopicSummary): string | undefined {
+  return open && `${open.isEstimate ? "about " : ""}${counted(open.count, "open letter")}`;
+}
+
 function isStuck({ explanation, backlogEntries }: SubscriptionDetails): boolean {
   return explanation !== undefined && !isHarmless(explanation.reason) && backlogEntries > 0;
 }
@@ -83,6 +87,7 @@ export function detailsText(details: TopicDetails, target: PrintedTarget): strin
   const facts = [
     ...(partitions === 0 ? [] : [counted(partitions, "partition")]),
     formatBytes(sizeBytes),
+    ...(details.openLetters === undefined ? [] : [lettersText(details)]),
     counted(producers, "producer"),
     ...(readers === 0 ? [] : [counted(readers, "reader")]),
     `${formatRate(details.messagesInPerSecond)} messages/s in`,

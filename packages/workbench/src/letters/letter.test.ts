@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { parseTopic } from "../topics/topic-name.ts";
-import { originalIdOf } from "./letter.ts";
+import { isLetter, originalIdOf } from "./letter.ts";
 import { isReturnable } from "./open-letters.ts";
 
 const PAGE = `page-${"0".repeat(24)}-p`;
@@ -31,4 +31,29 @@ it.each([
 ])("reads the original's id %s", (ORIGIN_MESSAGE_ID, expected) => {
   const id = originalIdOf({ properties: { ORIGIN_MESSAGE_ID } });
   expect(id && [id.ledgerId, id.entryId, id.partition, id.batchIndex]).toEqual(expected);
+});
+
+const ORIGIN = { REAL_TOPIC: "persistent://a/b/orders", REAL_SUBSCRIPTION: "billing", ORIGIN_MESSAGE_ID: "1:1:-1" };
+const RETRIED = { ...ORIGIN, RECONSUMETIMES: "2" };
+
+it.each([
+  [true, "failed", ORIGIN, []],
+  [true, "failed-partition-2", ORIGIN, ["billing"]],
+  [true, "failed", RETRIED, ["alerts"]],
+  [true, "failed", RETRIED, ["billing", "dead-letters"]],
+  [true, "failed", { ...RETRIED, DEAD_LETTER_ATTEMPTS: "3" }, ["billing"]],
+  [true, "out-of-retries", { ...RETRIED, DEAD_LETTER_ATTEMPTS: "3" }, []],
+  [true, "orders-billing-DLQ", RETRIED, ["billing"]],
+  [false, "orders-billing-DLQ", {}, ["dead-letters"]],
+  [false, "orders", ORIGIN, ["billing"]],
+  [false, "orders-partition-1", ORIGIN, ["billing"]],
+  [false, "orders-partition-1", { ...ORIGIN, REAL_TOPIC: "persistent://a/b/orders-partition-0" }, []],
+  [false, "orders-billing-RETRY-partition-0", { ...RETRIED, DEAD_LETTER_ATTEMPTS: "3" }, []],
+  [false, "orders-retries", ORIGIN, []],
+  [false, "later", RETRIED, ["billing"]],
+  [false, "later", { ...RETRIED, REAL_SUBSCRIPTION: "eu billing" }, ["eu+billing"]],
+  [false, "later", { ...RETRIED, REAL_SUBSCRIPTION: undefined }, ["billing"]],
+])("takes a message for a letter (%s) in %s with %j and the cursors %j", (expected, name, properties, names) => {
+  const cursors = Object.fromEntries(names.map((cursor) => [cursor, {}]));
+  expect(isLetter({ topic: `persistent://a/b/${name}`, properties }, cursors)).toBe(expected);
 });

@@ -1,5 +1,6 @@
 import type { MessageId } from "@pulsewire/client";
 import {
+  DEAD_LETTER_SUFFIX,
   FOREIGN_LETTER_PROPERTIES,
   hasCredibleOrigin,
   LETTER,
@@ -7,7 +8,8 @@ import {
 } from "@pulsewire/protocol/letters";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { parseId, type WrittenId } from "../messages/written-id.ts";
-import { parseTopic, type TopicRef } from "../topics/topic-name.ts";
+import { cursorOf } from "../topics/positions.ts";
+import { isLetterTopic, isRetryTopic, parseTopic, type TopicRef, wholeName } from "../topics/topic-name.ts";
 
 /** A message in a dead-letter topic. */
 export interface AddressedMessage extends SeenMessage {
@@ -52,10 +54,30 @@ export function originalIdOf(letter: Pick<SeenMessage, "properties">): WrittenId
   return parseId(last.replace(/^\((.*)\)$/, "$1").replaceAll(",", ":"), true);
 }
 
-/** Returns the topic that a letter came from, or undefined if it does not say so. */
-export function sourceOf(letter: SeenMessage): TopicRef | undefined {
-  const { [LETTER.topic]: name = "" } = letter.properties;
-  return name === "" || originOf(letter) === undefined ? undefined : parseTopic(name);
+/** What tells whether a message is a letter. */
+export type Marked = Pick<SeenMessage, "topic" | "properties"> & { readonly producerName?: string | undefined };
+
+/** Returns the origin that a message names, or undefined if it names none or is stored there. */
+export function sourceOf(message: Marked): TopicRef | undefined {
+  const { [LETTER.topic]: name = "" } = message.properties;
+  const source = name === "" || originOf(message) === undefined ? undefined : parseTopic(name);
+  return source && wholeName(source.name) !== wholeName(message.topic) ? source : undefined;
+}
+
+/**
+ * Returns whether a message is a dead letter. A retry topic with any name has the subscription that has failed.
+ * @param cursors The subscriptions or the cursors of the message's topic.
+ */
+export function isLetter(message: Marked, cursors: Readonly<Record<string, unknown>>): boolean {
+  const { properties, producerName = "" } = message;
+  const topic = parseTopic(wholeName(message.topic));
+  if (!topic?.isPersistent || sourceOf(message) === undefined || topic.name.endsWith("-RETRY")) return false;
+  // Java's client names only the producer of dead letters like this.
+  if (LETTER.attempts in properties || producerName.endsWith(DEAD_LETTER_SUFFIX)) return true;
+  if (isLetterTopic(topic, Object.keys(cursors))) return true;
+  const failed = properties[LETTER.subscription];
+  const isRetried = LETTER.retries in properties && (failed === undefined || cursorOf(cursors, failed) !== undefined);
+  return !isRetried && !isRetryTopic(topic);
 }
 
 /**

@@ -1,11 +1,22 @@
+import type { StoredMessage } from "@pulsewire/client/admin";
 import { LETTER } from "@pulsewire/protocol/letters";
+import { each } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { type CauseGroup, Causes } from "../messages/letter-reason.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
+import type { Position } from "../topics/positions.ts";
 import { parseTopic, partitionNames, type TopicRef, wholeName } from "../topics/topic-name.ts";
-import { type AddressedMessage, type Failure, isFromHere, type Letter, sourceOf } from "./letter.ts";
+import {
+  type AddressedMessage,
+  type Failure,
+  isFromHere,
+  isLetter,
+  type Letter,
+  type Marked,
+  sourceOf,
+} from "./letter.ts";
 import { subscriptionInName } from "./letter-topics.ts";
-import { lettersIn, opennessIn, type Stretch, stretchesOf } from "./stretches.ts";
+import { lettersIn, opennessIn, opennessOf, SAMPLE_MAX, type Stretch, stretchesOf } from "./stretches.ts";
 
 /** The letters of a dead-letter topic that are neither returned nor dismissed. */
 export interface OpenLetters {
@@ -58,12 +69,26 @@ export async function findOpenLetters(
 ): Promise<OpenLetters> {
   const stretches = await stretchesOf(cluster, partitionNames(topic, partitions));
   if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
+  return matchingLetters(cluster, topic, { stretches }, () => true, signal);
+}
+
+/** Resolves with the open letters that match a filter. Reads the topic unless `all` has kept every letter. */
+export async function matchingLetters(
+  cluster: Cluster,
+  topic: TopicRef,
+  all: Partial<OpenLetters> & Pick<OpenLetters, "stretches">,
+  matches: (letter: Letter) => boolean,
+  signal: AbortSignal,
+): Promise<OpenLetters> {
+  const { stretches } = all;
+  const letters = all.oldest && all.oldest.length === all.total ? all.oldest : lettersIn(cluster, stretches, sourceOf);
   const oldest: Letter[] = [];
   const groups = new Map<string, LetterGroup>();
   const causes = new Causes();
   let [total, bytes] = [0, 0];
-  for await (const letter of lettersIn(cluster, stretches, sourceOf)) {
+  for await (const letter of letters) {
     signal.throwIfAborted();
+    if (!matches(letter)) continue;
     total++;
     causes.add(letter);
     if (isReturnable(letter, topic)) addToGroups(groups, letter);
@@ -73,31 +98,54 @@ export async function findOpenLetters(
   return { total, returnable: [...groups.values()], causes: causes.groups(), oldest, stretches };
 }
 
-/** Resolves with a message as a letter, and with whether it is open. Resolves with undefined if it names no origin. */
-export async function findLetter(
-  cluster: Cluster,
-  message: SeenMessage,
-): Promise<{ letter: AddressedMessage; isOpen: boolean } | undefined> {
+/** A dead letter, and whether it is neither returned nor dismissed. */
+export interface LetterState {
+  readonly letter: AddressedMessage;
+  readonly isOpen: boolean;
+}
+
+/** Resolves with the state of a dead letter, or with undefined for any other message. */
+export async function findLetter(cluster: Cluster, message: SeenMessage): Promise<LetterState | undefined> {
   const source = sourceOf(message);
   if (source === undefined) return undefined;
-  const [stretch] = await stretchesOf(cluster, [message.topic]);
-  return { letter: { ...message, source }, isOpen: opennessIn(stretch)(message) };
+  const { cursors } = await cluster.admin.topics.internalStats(message.topic);
+  if (!isLetter(message, cursors)) return undefined;
+  return { letter: { ...message, source }, isOpen: (await opennessOf(cluster, message.topic, cursors))(message) };
+}
+
+/** Resolves with the messages of an entry, without a reader. Resolves with `undefined` if they are not shown. */
+async function peek({ admin }: Cluster, topic: string, at: Position): Promise<(StoredMessage & Marked)[] | undefined> {
+  const messages = admin.subscriptions.messagesAt(topic, at.ledgerId, at.entryId, { timeoutMs: 3000 });
+  return (await messages.catch(() => undefined))?.map((message) => {
+    // Older brokers send the properties as headers, whose names lose their case.
+    const properties = Object.entries(message.properties).map(([name, value]) => [name.toUpperCase(), value]);
+    return { ...message, topic, properties: Object.fromEntries(properties) };
+  });
+}
+
+/** Resolves with the message by which to judge a topic: the newest open one of the first partition that has one. */
+export async function tellingMessage(cluster: Cluster, names: readonly string[]): Promise<Marked | undefined> {
+  for (const name of names) {
+    const [stretch] = await stretchesOf(cluster, [name]);
+    if (stretch !== undefined) return (await peek(cluster, name, stretch.last))?.[0];
+  }
+  return undefined;
 }
 
 /** The number of open letters in a topic. */
 export interface LetterCount {
   /** `undefined` if the topic has only other messages, which name no origin. */
   readonly letters: number | undefined;
-  /** Whether the topic has too much to read, so that each open entry counts as one letter. */
+  /** Whether the entries beyond a sample, each of which counts as one letter, may well have another number. */
   readonly isEstimate: boolean;
   readonly stretches: readonly Stretch[];
 }
 
-/** Number and total size of the entries that are read only to count their letters. */
+/** Number and total size of the entries for which a sample can stand. */
 const COUNTED_MAX = 1000;
 const COUNTED_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Counts the open letters of a topic at a small cost. Resolves with `before` if nothing has changed since. */
+/** Counts the open letters of a topic without a reader. Resolves with `before` if nothing has changed since. */
 export async function countOpenLetters(
   cluster: Cluster,
   topic: TopicRef,
@@ -108,13 +156,15 @@ export async function countOpenLetters(
   if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
   const entries = stretches.reduce((sum, stretch) => sum + stretch.entries, 0);
   const bytes = stretches.reduce((sum, stretch) => sum + stretch.bytes, 0);
-  const isEstimate = entries > COUNTED_MAX || bytes > COUNTED_BYTES_MAX;
-  let letters = 0;
-  for await (const message of lettersIn(cluster, stretches, () => topic)) {
-    if (sourceOf(message) !== undefined) letters++;
-    // The first message stands for a large topic.
-    if (isEstimate) break;
-  }
-  if (letters === 0 && entries > 0) return { letters: undefined, isEstimate: false, stretches };
-  return { letters: isEstimate ? entries : letters, isEstimate, stretches };
+  const isLarge = entries > COUNTED_MAX || bytes > COUNTED_BYTES_MAX;
+  const all = stretches.flatMap((stretch) => stretch.sample.map((at) => ({ stretch, at })));
+  const counts = await each(all.slice(0, isLarge ? 1 : SAMPLE_MAX), async ({ stretch, at }) => {
+    const isOpen = opennessIn(stretch);
+    const letters = (await peek(cluster, stretch.name, at))?.filter((one) => sourceOf(one) && isOpen(one.messageId));
+    return letters?.reduce((sum, { chunk }) => sum + 1 / (chunk?.count ?? 1), 0) ?? 1;
+  });
+  if (entries > 0 && counts.every((count) => count === 0)) return { letters: undefined, isEstimate: false, stretches };
+  const letters = Math.round(counts.reduce((sum, count) => sum + count, entries - counts.length));
+  const isEstimate = entries > counts.length && (isLarge || counts.some((count) => count !== 1));
+  return { letters, isEstimate, stretches };
 }

@@ -34,7 +34,11 @@ export interface Stretch {
 export interface MeasuredStretch extends Stretch {
   readonly entries: number;
   readonly bytes: number;
+  /** The first open entries, at most `SAMPLE_MAX`. */
+  readonly sample: readonly Position[];
 }
+
+export const SAMPLE_MAX = 20;
 
 const NOTHING_RETURNED: CursorPlace = { markDeletePosition: "", readPosition: "", individuallyDeletedMessages: "" };
 
@@ -66,14 +70,29 @@ async function stretchOf(cluster: Cluster, name: string, subscription: string): 
   if (first === undefined || last === undefined) return [];
   const parts = returned === undefined ? {} : partsIn(await propertiesOf(cluster, name, subscription));
   const share = (entriesUpTo(sizes, last) - entriesUpTo(sizes, first) + 1) / entriesOf(sizes);
-  return [{ name, subscription, first, last, cursor, parts, entries, bytes: stats.totalSize * share }];
+  const sample = Array.from({ length: Math.min(entries, SAMPLE_MAX) }, (_, n) => positionIn(sizes, runs, n) ?? last);
+  return [{ name, subscription, first, last, cursor, parts, entries, bytes: stats.totalSize * share, sample }];
+}
+
+/** Tells whether a letter is open, which means neither returned nor dismissed. */
+export type Openness = (id: Position & { readonly batchIndex: number }) => boolean;
+
+/** Resolves with the openness in a topic or partition with these cursors. The letters that arrive later are open. */
+export async function opennessOf(
+  cluster: Cluster,
+  name: string,
+  cursors: Record<string, CursorPlace>,
+): Promise<Openness> {
+  const cursor = cursorOf(cursors, RETURNED);
+  const parts = cursor === undefined ? {} : partsIn(await propertiesOf(cluster, name, RETURNED));
+  return opennessIn({ cursor: cursor ?? NOTHING_RETURNED, parts });
 }
 
 /**
- * Returns the function that tells whether a letter is open, which means neither returned nor dismissed.
+ * Returns the openness in a stretch.
  * @param stretch That of the letter's topic or partition, read after the letter. A topic without one has no open letters.
  */
-export function opennessIn(stretch: Stretch | undefined): (id: Position & { readonly batchIndex: number }) => boolean {
+export function opennessIn(stretch: Pick<Stretch, "cursor" | "parts"> | undefined): Openness {
   if (stretch === undefined) return () => false;
   const { cursor, parts } = stretch;
   const stateOf = entryStates(cursor);

@@ -1,16 +1,15 @@
 import { hasCredibleOrigin, LETTER } from "@pulsewire/protocol/letters";
 import { counted } from "@pulsewire/runtime/units";
-import { each, ifAllowed, ifExists } from "../admin/requests.ts";
+import { each, ifAllowed } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { readTopic, subscriptionsOf } from "../topics/contents.ts";
 import { RETURNED } from "../topics/own-subscriptions.ts";
 import { parseTopic, partitionNames, shortName, type TopicRef } from "../topics/topic-name.ts";
 import { addToGroups, type LetterGroup } from "./open-letters.ts";
-import { propertiesOf } from "./returned-letters.ts";
 import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
 import { type UsedWay, usedWaysIn } from "./used-ways.ts";
-import { RETRY_READERS, type RetryWay, retryWay } from "./way-back.ts";
+import { RETRY_READERS, retryWay } from "./way-back.ts";
 
 /** The returned letters in a retry topic that a subscription has not acknowledged, while no consumer reads them. */
 export interface WaitingCopies {
@@ -38,21 +37,25 @@ export async function findWaitingCopies(
   names: readonly string[],
   { also = [], before = [] }: { also?: readonly UsedWay[]; before?: readonly WaitingCopies[] | undefined },
 ): Promise<WaitingCopies[]> {
-  const used = await each(names, async (name) =>
-    usedWaysIn((await ifExists(propertiesOf(cluster, name, RETURNED))) ?? {}),
-  );
+  const used = await each(names, (name) => usedWaysOf(cluster, name));
   const ways = new Map([...used.flat(), ...also].map((way) => [JSON.stringify([way.topic, way.subscription]), way]));
   const found = await each(ways.values(), (way) => ifAllowed(waitingIn(cluster, way, before)));
   return found.filter((waiting) => waiting !== undefined);
 }
 
-/** Resolves with whether letters of a dead-letter topic have taken a way. False if the role may not read that topic. */
-export async function hasTaken({ admin }: Cluster, letterTopic: string, way: RetryWay): Promise<boolean> {
-  const contents = await ifAllowed(readTopic(admin, letterTopic));
-  const records = (contents && subscriptionsOf(contents).get(RETURNED)) ?? [];
-  return records
-    .flatMap(({ subscriptionProperties }) => usedWaysIn(subscriptionProperties ?? {}))
-    .some(({ topic, subscription }) => topic === way.topic.name && subscription === way.subscription);
+/** Resolves with the ways that the letters of a topic or partition have taken, if the role may read it. */
+export async function usedWaysOf({ admin }: Cluster, name: string): Promise<(UsedWay & { isInUse: boolean })[]> {
+  const contents = await ifAllowed(readTopic(admin, name));
+  return ((contents && subscriptionsOf(contents).get(RETURNED)) ?? []).flatMap(
+    ({ subscriptionProperties, consumers }) =>
+      usedWaysIn(subscriptionProperties ?? {}).map((way) => ({ ...way, isInUse: consumers.length > 0 })),
+  );
+}
+
+/** Resolves with a note if a return has ended before it could mark all letters that it has sent. */
+export async function unfinishedText(cluster: Cluster, name: string): Promise<string | undefined> {
+  if ((await usedWaysOf(cluster, name)).every(({ ends, isInUse }) => ends === undefined || isInUse)) return undefined;
+  return "A return is unfinished, so some open letters may have reached their worker already. The next return does not repeat those whose copies are still stored.";
 }
 
 async function waitingIn(

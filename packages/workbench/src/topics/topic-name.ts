@@ -1,6 +1,7 @@
-import { retryLetterTopic } from "@pulsewire/protocol/letters";
+import { KEEPING_SUBSCRIPTION, retryLetterTopic } from "@pulsewire/protocol/letters";
 import { topicParts } from "@pulsewire/protocol/rest-paths";
 import { partitionIndexOf, partitionName, TopicName, withoutPartition } from "@pulsewire/protocol/topic-name";
+import { RETURNED } from "./own-subscriptions.ts";
 
 export { partitionIndexOf as partitionIndex, partitionName, withoutPartition as wholeName };
 
@@ -58,12 +59,10 @@ export function isSystemTopic({ namespace, localName }: TopicRef): boolean {
   return localName.startsWith("__") || namespace === "pulsar/system" || localName.startsWith("loadbalancer-");
 }
 
-/**
- * Returns whether a topic has the name of a dead-letter topic. The messages of a retry topic look the same, but their
- * consumers still process them, or already have.
- */
-export function isLetterTopic(topic: TopicRef): boolean {
+/** Returns whether a topic has the name of a dead-letter topic, or one of its subscriptions. Lists go by these signs. */
+export function isLetterTopic(topic: TopicRef, subscriptions: readonly string[] = []): boolean {
   const { localName } = topic;
+  if (subscriptions.includes(KEEPING_SUBSCRIPTION) || subscriptions.includes(RETURNED)) return topic.isPersistent;
   if (partitionIndexOf(localName) >= 0 || isRetryTopic(topic)) return false;
   return /(^|[-_.])(dl[qt]|dead[-_.]?letters?)([-_.]|$)/i.test(localName);
 }

@@ -1,39 +1,34 @@
 import { ifAllowed } from "@pulsewire/workbench/admin/requests";
-import type { AddressedMessage } from "@pulsewire/workbench/letters/letter";
-import type { LetterCount } from "@pulsewire/workbench/letters/open-letters";
+import { isLetter } from "@pulsewire/workbench/letters/letter";
+import { findLetter, type LetterState, tellingMessage } from "@pulsewire/workbench/letters/open-letters";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
-import { isLetterTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, partitionNames, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
-
-// The list of topics uses this file, so the first view would otherwise include the readers.
-const loadLetters = (): Promise<typeof import("@pulsewire/workbench/letters/open-letters")> =>
-  import("@pulsewire/workbench/letters/open-letters");
-
-/** A dead letter that the console can send, and whether it is still waiting for that. */
-export interface LetterState {
-  readonly letter: AddressedMessage;
-  readonly isOpen: boolean;
-}
+import { useTopic } from "../topics/use-topic.ts";
 
 /** Returns the state of a dead letter. The answer is `null` for a message that the tab Dead letters never returns. */
 export function useLetterState(topic: TopicRef, message: SeenMessage): Answer<LetterState | null> {
   return useAnswer<LetterState | null>(
     ["open-letters", topic.name, message.id, message.publishTime],
     async (cluster) => {
-      if (!isLetterTopic(topic) || message.content.kind === "encrypted") return null;
-      return (await ifAllowed((await loadLetters()).findLetter(cluster, message))) ?? null;
+      if (message.content.kind === "encrypted") return null;
+      return (await ifAllowed(findLetter(cluster, message))) ?? null;
     },
     { everyMs: 2000 },
   );
 }
 
-/** Returns the number of open letters in a dead-letter topic. The answer is `null` if the role may not count them. */
-export function useLetterCount(topic: TopicRef, partitions: number | undefined): Answer<LetterCount | null> {
-  return useAnswer<LetterCount | null>(
-    ["open-letters", topic.name, partitions],
-    async (cluster, _signal, before) =>
-      (await ifAllowed((await loadLetters()).countOpenLetters(cluster, topic, partitions ?? 0, before ?? undefined))) ??
-      null,
-    { everyMs: 5000, enabled: partitions !== undefined && isLetterTopic(topic) },
+/** Returns whether an opened topic is a dead-letter topic, or `undefined` until one of its messages has told. */
+export function useIsLetterTopic(topic: TopicRef): boolean | undefined {
+  const { stats, partitions = 0 } = useTopic(topic).data ?? {};
+  const subscriptions = stats?.subscriptions ?? {};
+  const isKnown = isLetterTopic(topic, Object.keys(subscriptions));
+  const enabled = !isKnown && topic.isPersistent && Number(stats?.storageSize) > 0;
+  const { data, error } = useAnswer(
+    ["telling-message", topic.name],
+    async (cluster) => (await tellingMessage(cluster, partitionNames(topic, partitions))) ?? null,
+    { enabled },
   );
+  if (!enabled || error !== null) return isKnown;
+  return data === null ? false : data && isLetter(data, subscriptions);
 }

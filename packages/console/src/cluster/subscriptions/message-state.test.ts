@@ -1,3 +1,4 @@
+import { opennessIn } from "@pulsewire/workbench/letters/stretches";
 import { parseTopic } from "@pulsewire/workbench/topics/topic-name";
 import { expect, it } from "vitest";
 import { messageStates } from "./message-state.ts";
@@ -28,7 +29,7 @@ function place(name, copy = {}, { cursors = {}, unreadUpToMs = undefined, stretc
   return {
     topic: parseTopic(name),
     isRetry: name.endsWith("RETRY"),
-    partitions: new Map([[name, { cursors, copies, stretch }]]),
+    partitions: new Map([[name, { cursors, copies, isOpen: opennessIn(stretch) }]]),
   };
 }
 
@@ -114,3 +115,15 @@ it.each([
     expect(kindOf(cursor, [place("orders-billing-DLQ", { originalIndex })], SECOND_OF_THREE)).toBe(expected);
   },
 );
+
+it("tells a returned letter from an open one, although the subscription that keeps both has acknowledged neither", () => {
+  const name = "persistent://public/default/failed";
+  const partition = { cursors: { "dead-letters": cursorAt("2:-1") }, isOpen: opennessIn(stretchAt("2:0")) };
+  const stateOf = messageStates({ topic, partitions: new Map([[name, partition]]), places: [] }, "dead-letters");
+  const origin = { REAL_TOPIC: topic.name, ORIGIN_MESSAGE_ID: "1:5:-1" };
+  const kinds = [origin, origin, {}].map(
+    (properties, entryId) =>
+      stateOf({ topic: name, ledgerId: 2, entryId, batchIndex: -1, batchSize: 0, properties }).kind,
+  );
+  expect(kinds).toEqual(["closed-letter", "open-letter", "open"]);
+});

@@ -1,7 +1,7 @@
 import type { CursorStats, InternalStats } from "@pulsewire/client/admin";
-import { retryLetterTopic } from "@pulsewire/protocol/letters";
+import { KEEPING_SUBSCRIPTION, retryLetterTopic } from "@pulsewire/protocol/letters";
+import { isLetter, type Marked } from "@pulsewire/workbench/letters/letter";
 import { type Origin, subscriptionInName } from "@pulsewire/workbench/letters/letter-topics";
-import { opennessIn, type Stretch } from "@pulsewire/workbench/letters/stretches";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import {
   comparePositions,
@@ -31,9 +31,11 @@ export type MessageState =
   | { readonly kind: "batch" }
   /** `closed` is a dead letter that has been returned or dismissed. */
   | { readonly kind: "retrying" | "dead" | "closed"; readonly letter: LetterLink }
+  /** The message is itself a dead letter. */
+  | { readonly kind: "open-letter" | "closed-letter" }
   | { readonly kind: "unknown"; readonly reason: string };
 
-type Subject = Pick<SeenMessage, "topic" | "ledgerId" | "entryId" | "batchIndex" | "batchSize" | "publishTime">;
+type Subject = Marked & Pick<SeenMessage, "ledgerId" | "entryId" | "batchIndex" | "batchSize" | "publishTime">;
 
 /** Returns the function that looks up the state of a message. Parses each cursor only once. */
 export function messageStates(progress: Progress, subscription: string): (message: Subject) => MessageState {
@@ -41,14 +43,13 @@ export function messageStates(progress: Progress, subscription: string): (messag
   const entryState = (cursor: CursorStats, position: Position): EntryState | undefined => {
     return parsed.getOrInsertComputed(cursor, knownStates)?.(position);
   };
-  const openness = new Map<Stretch | undefined, ReturnType<typeof opennessIn>>();
-  const isOpen = ({ stretch, position }: FoundLetter): boolean => {
-    const isOpenThere = openness.getOrInsertComputed(stretch, () => opennessIn(stretch));
-    return isOpenThere(position);
-  };
   return (message) => {
     const partition = progress.partitions.get(message.topic) ?? { problem: "The partition has not been read yet" };
     if ("problem" in partition) return unknown(`The cluster does not give its cursors: ${partition.problem}`);
+    // The subscription that keeps letters acknowledges none.
+    if (subscription === KEEPING_SUBSCRIPTION && isLetter(message, partition.cursors)) {
+      return { kind: partition.isOpen(message) ? "open-letter" : "closed-letter" };
+    }
     const cursor = cursorOf(partition.cursors, subscription);
     if (cursor === undefined) return unknown("The topic or partition does not have this subscription.");
     const state = entryState(cursor, message);
@@ -66,7 +67,7 @@ export function messageStates(progress: Progress, subscription: string): (messag
     const retry = retries.findLast((_, i) => retryStates[i] === "waiting" || retryStates[i] === "delivered");
     if (retry !== undefined) return { kind: "retrying", letter: retry.letter };
     const letters = certain.filter(({ isRetry }) => !isRetry);
-    const dead = letters.findLast(isOpen);
+    const dead = letters.findLast(({ isOpen }) => isOpen);
     if (dead !== undefined) return { kind: "dead", letter: dead.letter };
     const closed = letters.at(-1);
     if (closed !== undefined) return { kind: "closed", letter: closed.letter };
@@ -105,7 +106,7 @@ function knownStates(cursor: CursorStats): (position: Position) => EntryState | 
 interface FoundLetter {
   readonly letter: LetterLink;
   readonly position: Copy;
-  readonly stretch: Stretch | undefined;
+  readonly isOpen: boolean;
   readonly isRetry: boolean;
   /** The subscription's cursor in the topic of the letter. */
   readonly cursor: CursorStats | undefined;
@@ -130,7 +131,7 @@ function lettersOf(
   const retryTopic = retryLetterTopic(topic.name, subscription);
   const { isRetry } = place;
   const isBatched = message.batchSize > 1;
-  return [...place.partitions.values()].flatMap(({ cursors, copies, stretch }) => {
+  return [...place.partitions.values()].flatMap(({ cursors, copies, isOpen }) => {
     const cursor = cursorOf(cursors, subscription);
     if (isRetry && cursor === undefined) return [];
     return (copies.byOriginal.get(keyOf(message)) ?? []).flatMap((copy) => {
@@ -140,7 +141,8 @@ function lettersOf(
       if (failed !== undefined && failed !== subscription) return [];
       if (isBatched && (copy.originalIndex ?? message.batchIndex) !== message.batchIndex) return [];
       const isCertain = copy.isCredible && failed !== undefined && (!isBatched || copy.originalIndex !== undefined);
-      return { letter: { topic: place.topic, id: copy.id }, position: copy, stretch, isRetry, cursor, isCertain };
+      const letter = { topic: place.topic, id: copy.id };
+      return { letter, position: copy, isOpen: isOpen(copy), isRetry, cursor, isCertain };
     });
   });
 }

@@ -1,8 +1,8 @@
 import type { InternalStats } from "@pulsewire/client/admin";
 import { deadLetterTopic, retryLetterTopic } from "@pulsewire/protocol/letters";
-import { ifExists, isDenied } from "@pulsewire/workbench/admin/requests";
+import { each, ifAllowed, ifExists } from "@pulsewire/workbench/admin/requests";
 import { isLetterTopicOf } from "@pulsewire/workbench/letters/letter-topics";
-import { type Stretch, stretchesOf } from "@pulsewire/workbench/letters/stretches";
+import { type Openness, opennessOf } from "@pulsewire/workbench/letters/stretches";
 import { cursorOf } from "@pulsewire/workbench/topics/positions";
 import {
   isLetterTopic,
@@ -30,13 +30,12 @@ export interface ProgressQuery {
 }
 
 /** The cursors of a topic or partition, or why they are unknown. */
-export type Cursors = Pick<InternalStats, "cursors"> | { readonly problem: string };
+export type Cursors = Omit<LetterPartition, "copies"> | { readonly problem: string };
 
 /** A retry or dead-letter topic without partitions, or one partition. */
 interface LetterPartition extends Pick<InternalStats, "cursors"> {
   readonly copies: Copies;
-  /** The open letters of a dead-letter topic. */
-  readonly stretch: Stretch | undefined;
+  readonly isOpen: Openness;
 }
 
 /** A retry or dead-letter topic. */
@@ -68,16 +67,19 @@ export async function readProgress(
   before: Progress | undefined,
 ): Promise<Progress> {
   const { topic, subscriptions } = query;
-  const cursorsOf = (name: string): Promise<Cursors> =>
-    cluster.admin.topics.internalStats(name, { signal }).catch((error) => ({ problem: problemOf(error).message }));
-  const partitions = new Map(
-    await Promise.all(query.partitions.map(async (name) => [name, await cursorsOf(name)] as const)),
+  const cursorsOf = async (name: string): Promise<Cursors> => {
+    const { cursors } = await cluster.admin.topics.internalStats(name, { signal });
+    return { cursors, isOpen: await opennessOf(cluster, name, cursors) };
+  };
+  const partitions = new Map<string, Cursors>();
+  await each(query.partitions, async (name) =>
+    partitions.set(name, await cursorsOf(name).catch((error) => ({ problem: problemOf(error).message }))),
   );
   const places: LetterPlace[] = [];
   let listed: ListedTopic[] | undefined;
   for (const isRetry of [true, false]) {
     // A client creates the dead-letter topic with its first letter, which can have come from the retry topic just now.
-    if (isRetry || places.length > 0) listed = await storedTopics(cluster, topic.namespace, signal);
+    if (isRetry || places.length > 0) listed = await ifAllowed(storedTopics(cluster, topic.namespace, signal));
     const read = (candidate: TopicRef): Promise<LetterPlace[]> => {
       const known = before?.places.find((place) => place.topic.name === candidate.name);
       return readPlace(cluster, { topic: candidate, isRetry, subscriptions }, signal, known);
@@ -87,22 +89,12 @@ export async function readProgress(
   return { topic, partitions, places, listed: listed?.length ?? 0 };
 }
 
-/** Resolves with `undefined` if the role may not list the topics. */
-async function storedTopics(
-  { admin }: Cluster,
-  namespace: string,
-  signal: AbortSignal,
-): Promise<ListedTopic[] | undefined> {
-  try {
-    const [names, partitioned] = await Promise.all([
-      admin.topics.list(namespace, "persistent", { signal }),
-      admin.topics.listPartitioned(namespace, "persistent", { signal }),
-    ]);
-    return listTopics(names, partitioned).filter(({ isPersistent }) => isPersistent);
-  } catch (error) {
-    if (!isDenied(error)) throw error;
-    return undefined;
-  }
+async function storedTopics({ admin }: Cluster, namespace: string, signal: AbortSignal): Promise<ListedTopic[]> {
+  const [names, partitioned] = await Promise.all([
+    admin.topics.list(namespace, "persistent", { signal }),
+    admin.topics.listPartitioned(namespace, "persistent", { signal }),
+  ]);
+  return listTopics(names, partitioned).filter(({ isPersistent }) => isPersistent);
 }
 
 /** Returns the topics that can have letters, by their names. Only a consumer knows which ones it uses. */
@@ -113,7 +105,7 @@ function candidatesOf(
 ): TopicRef[] {
   const names = subscriptions.map((name) => (isRetry ? retryLetterTopic : deadLetterTopic)(topic.name, name));
   const all = listed ?? names.flatMap((name) => parseTopic(name) ?? []);
-  const alike = all.filter(isRetry ? isRetryTopic : isLetterTopic);
+  const alike = all.filter((other) => (isRetry ? isRetryTopic : isLetterTopic)(other));
   const isDefault = (candidate: TopicRef): boolean =>
     names.includes(candidate.name) ||
     subscriptions.some((subscription) => isLetterTopicOf(candidate, { topic, subscription }));
@@ -142,8 +134,7 @@ async function readPlace(
     const stats = await ifExists(topics.internalStats(name, { signal }));
     if (stats === undefined || (isRetry && !subscriptions.some((own) => cursorOf(stats.cursors, own)))) return;
     const copies = await readCopies(cluster, { ...topic, name }, stats, signal, before?.partitions.get(name)?.copies);
-    const [stretch] = isRetry || copies.byOriginal.size === 0 ? [] : await stretchesOf(cluster, [name]);
-    partitions.set(name, { cursors: stats.cursors, copies, stretch });
+    partitions.set(name, { cursors: stats.cursors, copies, isOpen: await opennessOf(cluster, name, stats.cursors) });
   };
   try {
     const count = await ifExists(topics.partitions(topic.name, { signal }));

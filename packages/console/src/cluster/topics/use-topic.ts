@@ -1,8 +1,9 @@
 import type { PartitionedTopicStats, TopicStats } from "@pulsewire/client/admin";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
+import type { LetterCount } from "@pulsewire/workbench/letters/open-letters";
 import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
-import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 import { type Sample, withSample } from "./history.ts";
@@ -13,6 +14,8 @@ export interface TopicState {
   /** The number of partitions. 0 for a topic without partitions. */
   readonly partitions: number;
   readonly history: readonly TopicSample[];
+  /** Undefined unless the name or the subscriptions are those of a dead-letter topic. */
+  readonly open: LetterCount | undefined;
 }
 
 /** A sample with the counters of consumers, by subscription and name. */
@@ -80,7 +83,12 @@ export async function readTopic(
     const stats = await statsOf(cluster, topic, known > 0, signal);
     // Partitions can have been added since.
     const partitions = (stats as Partial<PartitionedTopicStats>).metadata?.partitions ?? known;
-    return { stats, partitions, history: withSample(before?.history ?? [], sampleOf(stats)) };
+    const history = withSample(before?.history ?? [], sampleOf(stats));
+    if (!isLetterTopic(topic, Object.keys(stats.subscriptions))) return { stats, partitions, history, open: undefined };
+    // The first view would otherwise include the readers.
+    const { countOpenLetters } = await import("@pulsewire/workbench/letters/open-letters");
+    const open = await countOpenLetters(cluster, topic, partitions, before?.open).catch(() => undefined);
+    return { stats, partitions, history, open };
   };
   const lookUp = async (): Promise<TopicState> => read(await cluster.admin.topics.partitions(topic.name, { signal }));
   if (before === undefined) return lookUp();
