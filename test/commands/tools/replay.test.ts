@@ -7,9 +7,9 @@ const MINUTE_MS = 60_000;
 const said = (code, pattern) => ({ code, text: expect.stringMatching(pattern) });
 
 /** Declares a test with a topic of four partitions, ten minutes after the minute 0. */
-function test(name, body) {
+function test(name, body, settings = {}) {
   it(name, () =>
-    inWorld({}, async (world) => {
+    inWorld(settings, async (world) => {
       const { admin, clock, command } = world;
       await admin.namespaces.setPolicy("public/default", "retention", {
         retentionTimeInMinutes: -1,
@@ -45,7 +45,9 @@ test("keeps a waiting message that lies among older ones, because its producer's
   await s.publish(0, 1);
   await s.skipAll();
   await s.publish(0, 9, 2, 2, 2, 2, 2, 6);
-  expect(await s.replay(s.at(5), "--yes")).toMatchObject(said(0, /^This repeats 0 entries.*keeps its 7 entries/));
+  expect(await s.replay(s.at(5), "--yes")).toMatchObject(
+    said(0, /^This repeats 0 entries.*keeps its 7 entries.*\n.*out of order/),
+  );
 });
 
 test("says where the stored messages start later than the time, and what can drop them", async (s) => {
@@ -72,7 +74,7 @@ test("delivers the messages again to a connected consumer, and names the partiti
   const intercept = ({ url, isWrite }, pass) =>
     isWrite && url.includes("partition-1") ? pause(s.clock, 100).then(() => new Response("", { status: 412 })) : pass();
   const run = await s.command(["replay", "orders", "-s", "billing", "--since", "4m", "--yes"], { intercept });
-  expect(run).toMatchObject(said(1, /disconnected for a moment\.\nMoved 1 of 2 partitions/));
+  expect(run).toMatchObject(said(1, /disconnected for a moment\.\n.*\nMoved 1 of 2 partitions/));
   expect((await consumer.receive()).text()).toBe("7");
 });
 
@@ -95,7 +97,9 @@ test("says why there is nothing to replay, and creates nothing", async ({
 }) => {
   expect(await replay("1m", "--yes")).toMatchObject(said(1, /stores no messages\. Only a retention/));
   await publish(0, 1, 2);
-  expect(await replay("1m", "--yes")).toMatchObject(said(0, "stores no message since"));
+  expect(await replay("1m", "--yes")).toMatchObject(
+    said(0, /found no message since .* relies on rising publish times/),
+  );
   await client.subscribe({ topic: "orders-partition-0", subscription: "peek", subscriptionMode: "NonDurable" });
   await admin.topics.delete("orders-partition-3");
   for (const [topic, subscription, since, problem] of [
@@ -112,3 +116,70 @@ test("says why there is nothing to replay, and creates nothing", async ({
   }
   expect(await admin.topics.list("public/default")).toHaveLength(3);
 });
+
+const backlogsOf = ({ admin }) =>
+  Promise.all(
+    [0, 1].map(async (n) => (await admin.topics.stats(`orders-partition-${n}`)).subscriptions.billing.msgBacklog),
+  );
+
+test("starts at the earliest message since the time in each partition, and says that times are out of order", async (s) => {
+  await s.publish(0, 1, 6, 7, 2, 2, 2, 2, 8);
+  await s.publish(1, 2, 9, 1, 1, 1, 1, 1);
+  await s.skipAll();
+  expect(await s.replay(s.at(5), "--yes")).toMatchObject(said(0, /repeats 13 entries.*\nWarning: .* out of order/));
+  expect(await backlogsOf(s)).toEqual([7, 6]);
+});
+
+test("repeats what it can if the admin API does not show entries, and warns of the time to live", async (s) => {
+  await s.publish(0, 1, 2, 6, 7);
+  await s.publish(1, 3, 8);
+  await s.skipAll();
+  await s.admin.namespaces.setPolicy("public/default", "messageTTL", 240);
+  const intercept = ({ url }, pass) => (url.includes("/entry/") ? new Response("", { status: 500 }) : pass());
+  const run = await s.command(["replay", "orders", "-s", "billing", "--since", s.at(5), "--yes"], { intercept });
+  expect(run).toMatchObject(said(0, /time to live.*\nWarning: The admin API did not show 6 entries/));
+  expect(await backlogsOf(s)).toEqual([2, 1]);
+});
+
+/** Resolves with the subjects of the warnings of a replay. */
+async function warningsOf({ command }, intercept) {
+  const { text, writes } = await command(["replay", "orders", "-s", "billing", "--since", "earliest"], { intercept });
+  expect(writes).toEqual([]);
+  const subjects = {
+    unload: "topics unload orders`",
+    finish: "finish their backlog before",
+    commits: "If a transaction",
+  };
+  return Object.keys(subjects).filter((subject) => text.includes(subjects[subject]));
+}
+
+test("warns of batches and of transactions only where Pulsar can leave out their messages", async (s) => {
+  const join = (type) => s.client.subscribe({ topic: "orders", subscription: "billing", type });
+  await s.publish(0, 1);
+  await s.skipAll();
+  expect(await warningsOf(s), "no backlog and no consumer").toEqual([]);
+  const shared = await join("Key_Shared");
+  expect(await warningsOf(s), "a consumer").toEqual(["unload"]);
+  await shared.close();
+  await s.publish(1, 2);
+  expect(await warningsOf(s), "a backlog").toEqual(["unload"]);
+  const denied = ({ url }, pass) => (url.includes("pendingAck") ? new Response("", { status: 403 }) : pass());
+  expect(await warningsOf(s, denied), "an unknown state").toEqual(["finish", "commits"]);
+  const failover = await join("Failover");
+  expect(await warningsOf(s), "Failover").toEqual([]);
+  const transaction = await s.client.newTransaction();
+  await failover.acknowledge(await failover.receive(), { transaction });
+  await transaction.commit();
+  expect(await warningsOf(s), "a transaction in one partition").toEqual(["commits"]);
+});
+
+test(
+  "has no such warning if the cluster has no transactions",
+  async (s) => {
+    await s.publish(0, 1);
+    await s.skipAll();
+    await s.publish(0, 2);
+    expect(await warningsOf(s)).toEqual([]);
+  },
+  { transactionCoordinatorEnabled: false },
+);

@@ -1,10 +1,11 @@
 /** Finds where a subscription has to continue to repeat the messages since a time. Only reads the cluster. */
-import type { InternalStats, PulsarAdmin } from "@pulsewire/client/admin";
+import type { InternalStats, PulsarAdmin, SubscriptionStats } from "@pulsewire/client/admin";
 import { each } from "@pulsewire/workbench/admin/requests";
 import type { OpenEntries } from "@pulsewire/workbench/subscriptions/backlog";
 import { effectAt, type SeekEffect } from "@pulsewire/workbench/subscriptions/seek";
+import { searchTime, type TimeSearch } from "@pulsewire/workbench/subscriptions/time-search";
 import { oldestWaitingTime, readLogs, type TopicContents } from "@pulsewire/workbench/topics/contents";
-import { entriesBefore, publishTimeAt } from "@pulsewire/workbench/topics/entries-before";
+import type { PublishTimes } from "@pulsewire/workbench/topics/entry-reads";
 import {
   cursorOf,
   entriesOf,
@@ -19,15 +20,20 @@ import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 export interface Place extends OpenEntries {
   readonly name: string;
   readonly log: InternalStats;
+  readonly stats: SubscriptionStats;
   /** When the first unacknowledged entry was published. Undefined if there is none, or if the broker does not tell. */
   readonly waitingSinceMs: number | undefined;
 }
 
 /** The seek in one partition. */
-export interface Seek extends SeekEffect {
+export interface Seek extends SeekEffect, TimeSearch {
   readonly place: Place;
-  /** The number of the first entry that the subscription gets, counted from 0. */
-  readonly start: number;
+}
+
+/** The cluster, and the publish times that the command has read from it. */
+export interface Searcher {
+  readonly admin: PulsarAdmin;
+  readonly times: PublishTimes;
 }
 
 /** Resolves with the partitions that have the subscription. The topic must have been read `withTimes`. */
@@ -37,20 +43,25 @@ export async function placesOf(admin: PulsarAdmin, topic: TopicContents, subscri
     const cursor = log && cursorOf(log.cursors, subscription);
     if (own === undefined || log === undefined || cursor === undefined) return [];
     const sizes = ledgerSizes(log);
-    return { name, log, sizes, runs: openRuns(sizes, cursor), waitingSinceMs: oldestWaitingTime([own]) };
+    return { name, log, stats: own, sizes, runs: openRuns(sizes, cursor), waitingSinceMs: oldestWaitingTime([own]) };
   });
 }
 
-/** Resolves with a seek for each partition that has a message since a time. */
-export async function seeksTo(admin: PulsarAdmin, places: readonly Place[], sinceMs: number): Promise<Seek[]> {
-  const seeks = await each(places, async (place): Promise<Seek[]> => {
-    const found = await entriesBefore(admin, place.name, place.log, sinceMs);
-    // Producers set the times, so they can be out of order, and the broker's search can pass over a waiting message.
+/** Resolves with the result of the search in each partition. */
+export function searchAll({ admin, times }: Searcher, places: readonly Place[], sinceMs: number): Promise<Seek[]> {
+  return each(places, async (place): Promise<Seek> => {
+    const found = await searchTime(admin, place, sinceMs, times);
+    // The search can pass over a waiting message whose time is out of order.
     const waiting = (place.waitingSinceMs ?? -1) >= sinceMs ? place.runs[0]?.start : undefined;
-    const start = Math.min(found, waiting ?? found);
-    return start === entriesOf(place.sizes) ? [] : [{ place, start, ...effectAt(place, start) }];
+    const start = Math.min(found.start, waiting ?? found.start);
+    const isDisordered = found.isDisordered === true || start < found.start;
+    return { ...found, place, start, isDisordered, ...effectAt(place, start) };
   });
-  return seeks.flat();
+}
+
+/** Leaves out the partitions in which no message since the time was found. Their cursors stay. */
+export function movingOf(seeks: readonly Seek[]): Seek[] {
+  return seeks.filter(({ place, start }) => start < entriesOf(place.sizes));
 }
 
 /**
@@ -58,27 +69,22 @@ export async function seeksTo(admin: PulsarAdmin, places: readonly Place[], sinc
  * in further partitions, whose waiting messages then count too. Resolves with 0 if a broker does not tell the time.
  */
 export async function safeTime(
-  admin: PulsarAdmin,
+  searcher: Searcher,
   places: readonly Place[],
   dropping: readonly Seek[],
 ): Promise<number> {
   const sinceMs = Math.min(...dropping.map(({ place }) => place.waitingSinceMs ?? 0));
-  const further = droppingOf(await seeksTo(admin, places, sinceMs));
-  return further.length === 0 ? sinceMs : safeTime(admin, places, further);
+  const further = droppingOf(movingOf(await searchAll(searcher, places, sinceMs)));
+  return further.length === 0 ? sinceMs : safeTime(searcher, places, further);
 }
 
 export function droppingOf(seeks: readonly Seek[]): Seek[] {
   return seeks.filter(({ skipped }) => skipped > 0);
 }
 
-/** Returns the position of the first entry that a seek delivers. */
-export function positionOf({ place, start }: Seek): Position {
-  return positionAt(place.sizes, start) as Position;
-}
-
-/** Resolves with the time of the first message that the seeks deliver. Undefined if they all start at markers. */
-export async function firstTimeOf(admin: PulsarAdmin, seeks: readonly Seek[]): Promise<number | undefined> {
-  const times = await each(seeks, (seek) => publishTimeAt(admin, seek.place.name, positionOf(seek)));
-  const known = times.filter((timeMs) => timeMs !== undefined);
-  return known.length === 0 ? undefined : Math.min(...known);
+/** Resolves with the time of the first message that the seeks deliver. Undefined if that is unknown. */
+export async function firstTimeOf({ times }: Searcher, seeks: readonly Seek[]): Promise<number | undefined> {
+  const all = await each(seeks, ({ place, start }) => times(place.name, positionAt(place.sizes, start) as Position));
+  const known = all.filter((time) => typeof time === "number");
+  return known.length === 0 || all.includes(undefined) ? undefined : Math.min(...known);
 }

@@ -1,12 +1,14 @@
-import { MessageId } from "@pulsewire/client";
 import { AdminError, type BacklogQuotas, type PulsarAdmin } from "@pulsewire/client/admin";
 import { nearestName, type ServerRuntime } from "@pulsewire/runtime";
 import { counted, formatDuration } from "@pulsewire/runtime/units";
 import { each } from "@pulsewire/workbench/admin/requests";
+import { seekToEntry } from "@pulsewire/workbench/subscriptions/seek";
+import { CHECKED, doubtsIn } from "@pulsewire/workbench/subscriptions/time-search";
 import { parseTime } from "@pulsewire/workbench/times";
 import { isScalable, readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
+import { publishTimes } from "@pulsewire/workbench/topics/entry-reads";
 import { entriesOf } from "@pulsewire/workbench/topics/positions";
-import { partitionIndex, wholeName } from "@pulsewire/workbench/topics/topic-name";
+import { wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { appliedValue, topicOwner } from "../policies/policy-values.ts";
 import { printable } from "../printable.ts";
@@ -19,13 +21,15 @@ import { shownTopic } from "../terminal/shown-topic.ts";
 import {
   droppingOf,
   firstTimeOf,
+  movingOf,
   type Place,
   placesOf,
-  positionOf,
+  type Searcher,
   type Seek,
   safeTime,
-  seeksTo,
+  searchAll,
 } from "./replay-plan.ts";
+import { transactionWarnings } from "./transaction-limits.ts";
 
 /** The options of `pulsewire replay`. */
 export interface ReplayOptions extends TargetOptions {
@@ -46,6 +50,8 @@ interface Replay {
 interface Plan {
   readonly places: readonly Place[];
   readonly seeks: readonly Seek[];
+  /** The sentences that say why the search by time can be wrong. */
+  readonly doubts: readonly string[];
   /** The number of consumers on the partition that has the most. */
   readonly consumers: number;
 }
@@ -56,13 +62,17 @@ export function runReplay(name: string, options: ReplayOptions, runtime: ServerR
   const replay = { topic: storingTopic(name), subscription: options.subscription, sinceMs: timeOf(options, nowMs) };
   return withCluster(options, process.env, runtime, async (cluster) => {
     const { admin, target } = cluster;
-    const shown = await planOf(cluster, replay);
+    const searcher = { admin, times: publishTimes(admin) };
+    const shown = await planOf(cluster, searcher, replay);
     if (shown.seeks.length === 0) return reportNothing(replay, shown, nowMs);
-    const effect = await effectText(admin, replay, shown, `${target.adminUrl?.value}`, nowMs);
+    const effect = await effectText(searcher, replay, shown, `${target.adminUrl?.value}`, nowMs);
+    const unload = printedCommand(target, "admin topics unload", [shownTopic(replay.topic)]);
+    const limits = await transactionWarnings(admin, replay.subscription, shown.seeks, unload);
     if (options.yes) console.log(printable(effect));
+    warn([...shown.doubts, ...limits]);
     await confirm(effect, options);
     // Consumers have continued while the question was open.
-    const { seeks } = options.yes ? shown : await planOf(cluster, replay);
+    const { seeks } = options.yes ? shown : await planOf(cluster, searcher, replay);
     await carryOut(cluster, replay, seeks);
     const again = entries(sumOf(seeks, ({ again }) => again));
     console.log(printable(`Moved ${replay.subscription} back. Its consumers get ${again} again.`));
@@ -84,7 +94,11 @@ function timeOf({ since }: ReplayOptions, nowMs: number): number {
 }
 
 /** Rejects with a `UsageError` if the topic or the subscription is missing, or if a seek would drop a message. */
-async function planOf(cluster: OpenCluster, { topic, subscription, sinceMs }: Replay): Promise<Plan> {
+async function planOf(
+  cluster: OpenCluster,
+  searcher: Searcher,
+  { topic, subscription, sinceMs }: Replay,
+): Promise<Plan> {
   const { admin, target } = cluster;
   const { partitions } = await findTopic(cluster, topic);
   const contents = await readTopic(admin, topic, { partitions, withTimes: true });
@@ -98,11 +112,12 @@ async function planOf(cluster: OpenCluster, { topic, subscription, sinceMs }: Re
     throw new UsageError(`${topic} has no subscription ${subscription}. ${advice}`);
   }
   const places = await placesOf(admin, contents, subscription);
-  const seeks = await seeksTo(admin, places, sinceMs);
+  const searches = await searchAll(searcher, places, sinceMs);
+  const seeks = movingOf(searches);
   const dropping = droppingOf(seeks);
   const consumers = Math.max(0, ...own.map(({ consumers }) => consumers.length));
-  if (dropping.length === 0) return { places, seeks, consumers };
-  const since = timeText(await safeTime(admin, places, dropping));
+  if (dropping.length === 0) return { places, seeks, doubts: doubtsIn(searches), consumers };
+  const since = timeText(await safeTime(searcher, places, dropping));
   const command = printedCommand(target, "replay", [shownTopic(topic)], { subscription, since });
   const waiting = entries(sumOf(dropping, ({ skipped }) => skipped));
   throw new UsageError(
@@ -110,19 +125,26 @@ async function planOf(cluster: OpenCluster, { topic, subscription, sinceMs }: Re
   );
 }
 
-/** Fails unless the topic shows that nothing was published since the time. */
-function reportNothing({ topic, sinceMs }: Replay, { places }: Plan, nowMs: number): 0 {
+/** Fails if the time is in the future, or if the topic is empty. */
+function reportNothing({ topic, sinceMs }: Replay, { places, doubts }: Plan, nowMs: number): 0 {
   if (sinceMs > nowMs) throw new UsageError(`Nothing to replay: ${timeText(sinceMs)} is in the future`);
   if (places.every(({ sizes }) => entriesOf(sizes) === 0)) {
     throw new UsageError(`Nothing to replay: ${topic} stores no messages. ${RETENTION}`);
   }
-  console.log(printable(`Nothing to replay: ${topic} stores no message since ${timeText(sinceMs)}.`));
+  const result = `Nothing was replayed, because the search found no message since ${timeText(sinceMs)} in ${topic}.`;
+  const limit = `It checks the last ${CHECKED} entries of each partition, and relies on rising publish times before them.`;
+  console.log(printable(`${result} ${limit} --since earliest repeats all stored messages.`));
+  warn(doubts);
   return 0;
+}
+
+function warn(warnings: readonly string[]): void {
+  for (const text of warnings) console.error(printable(`Warning: ${text}`));
 }
 
 const RETENTION = "Only a retention policy keeps messages that all subscriptions have acknowledged.";
 
-async function effectText(admin: PulsarAdmin, replay: Replay, plan: Plan, url: string, nowMs: number): Promise<string> {
+async function effectText(searcher: Searcher, replay: Replay, plan: Plan, url: string, nowMs: number): Promise<string> {
   const { topic, subscription, sinceMs } = replay;
   const again = entries(sumOf(plan.seeks, ({ again }) => again));
   const kept = sumOf(plan.seeks, ({ kept }) => kept);
@@ -130,10 +152,10 @@ async function effectText(admin: PulsarAdmin, replay: Replay, plan: Plan, url: s
   return [
     `This repeats ${again}${since} for the subscription ${subscription} of ${topic} at ${url}.`,
     "An entry is a message, a batch or a chunk.",
-    kept > 0 && `The backlog keeps its ${entries(kept)}, and a partly acknowledged batch repeats whole.`,
-    sinceMs > 0 && (await gapText(admin, plan, sinceMs)),
-    await expiryText(admin, topic, plan, nowMs),
-    await quotaText(admin, topic),
+    kept > 0 && `The backlog keeps its ${entries(kept)}, and a partly acknowledged batch can repeat whole.`,
+    sinceMs > 0 && (await gapText(searcher, plan, sinceMs)),
+    await expiryText(searcher, replay, plan, nowMs),
+    await quotaText(searcher.admin, topic),
     plan.consumers > 0 && "The subscription's consumers are disconnected for a moment.",
     plan.consumers > 1 &&
       "It has several workers, so stop them first. Otherwise, a call that is still running can overwrite what another worker replays.",
@@ -143,28 +165,28 @@ async function effectText(admin: PulsarAdmin, replay: Replay, plan: Plan, url: s
 }
 
 /** Says where the stored messages do not reach back to the time. Each partition deletes its messages on its own. */
-async function gapText(admin: PulsarAdmin, { places, seeks }: Plan, sinceMs: number): Promise<string | undefined> {
+async function gapText(searcher: Searcher, { places, seeks }: Plan, sinceMs: number): Promise<string | undefined> {
   const whole = seeks.filter(({ start }) => start === 0);
   const short = whole.length + places.filter(({ sizes }) => entriesOf(sizes) === 0).length;
   if (short === 0) return undefined;
   if (short < places.length) {
     return `In ${short} of ${places.length} partitions, no earlier message is stored, and a deleted one cannot repeat.`;
   }
-  const oldestMs = await firstTimeOf(admin, whole);
+  const oldestMs = await firstTimeOf(searcher, whole);
   if (oldestMs === sinceMs) return undefined;
-  const from = oldestMs === undefined ? "" : `, from ${timeText(oldestMs)},`;
-  return `The oldest stored message${from} is later than that time. ${RETENTION}`;
+  if (oldestMs === undefined) return `The replay starts at the oldest stored message. ${RETENTION}`;
+  return `The oldest stored message, from ${timeText(oldestMs)}, is later than that time. ${RETENTION}`;
 }
 
 /** A time to live counts from the publish time, also for a message that repeats. */
 async function expiryText(
-  admin: PulsarAdmin,
-  topic: string,
+  searcher: Searcher,
+  { topic, sinceMs }: Replay,
   { seeks }: Plan,
   nowMs: number,
 ): Promise<string | undefined> {
-  const ttlMs = ((await appliedPolicy<number>(admin, topic, "messageTTL")) ?? 0) * 1000;
-  if (ttlMs <= 0 || nowMs - ((await firstTimeOf(admin, seeks)) ?? nowMs) <= ttlMs) return undefined;
+  const ttlMs = ((await appliedPolicy<number>(searcher.admin, topic, "messageTTL")) ?? 0) * 1000;
+  if (ttlMs <= 0 || nowMs - ((await firstTimeOf(searcher, seeks)) ?? sinceMs) <= ttlMs) return undefined;
   return `Entries that are older than the topic's time to live of ${formatDuration(ttlMs)} can expire before a consumer gets them.`;
 }
 
@@ -186,11 +208,8 @@ function appliedPolicy<T>(admin: PulsarAdmin, topic: string, policy: string): Pr
 async function carryOut(cluster: OpenCluster, { subscription }: Replay, seeks: readonly Seek[]): Promise<void> {
   let done = 0;
   try {
-    await each(seeks, async (seek) => {
-      const { name } = seek.place;
-      // A consumer can still wait for compacted messages, which lie before the first entry of the log.
-      const to = seek.start === 0 ? "earliest" : MessageId.of({ ...positionOf(seek), partition: partitionIndex(name) });
-      await cluster.admin.subscriptions.resetCursor(name, subscription, to);
+    await each(seeks, async ({ place, start }) => {
+      await seekToEntry(cluster.admin, place, subscription, start);
       done++;
     });
   } catch (error) {

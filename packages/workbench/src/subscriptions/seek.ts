@@ -1,12 +1,22 @@
 /** Counts what the move of a subscription repeats and drops, and moves it. */
 import type { PulsarAdmin } from "@pulsewire/client/admin";
+import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { each, ifExists } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { readTopic, sumOf } from "../topics/contents.ts";
-import { entriesBefore } from "../topics/entries-before.ts";
-import { cursorOf, entriesIn, entriesOf, ledgerSizes, openRuns } from "../topics/positions.ts";
-import { partitionNames, type TopicRef } from "../topics/topic-name.ts";
+import { type PublishTimes, publishTimes } from "../topics/entry-reads.ts";
+import {
+  cursorOf,
+  entriesIn,
+  entriesOf,
+  type LedgerSize,
+  ledgerSizes,
+  openRuns,
+  positionAt,
+} from "../topics/positions.ts";
+import { partitionIndex, partitionNames, type TopicRef } from "../topics/topic-name.ts";
 import type { OpenEntries } from "./backlog.ts";
+import { doubtsIn, searchTime } from "./time-search.ts";
 
 /** Where to move a subscription: to an end of the topic, or to a time in ms since 1970. */
 export type SeekTarget = "earliest" | "latest" | number;
@@ -20,6 +30,9 @@ export interface SeekEffect {
   /** The number of entries that stay unacknowledged. The move forgets which messages of them were acknowledged. */
   readonly kept: number;
 }
+
+/** The effect in all partitions. `doubts` are sentences that say why a search by time can be wrong. */
+export type SeekPreview = SeekEffect & { readonly doubts: readonly string[] };
 
 /** Returns what happens in one partition when a subscription continues at the entry with a number, counted from 0. */
 export function effectAt({ sizes, runs }: OpenEntries, start: number): SeekEffect {
@@ -35,26 +48,21 @@ export async function seekEffect(
   partitions: number,
   subscription: string,
   target: SeekTarget,
-): Promise<SeekEffect> {
-  const effects = await each(partitionNames(topic, partitions), (name) => effectIn(admin, name, subscription, target));
-  const total = (field: keyof SeekEffect): number => sumOf(effects, (effect) => effect?.[field] ?? 0);
-  return { again: total("again"), skipped: total("skipped"), kept: total("kept") };
-}
-
-/** Resolves with `undefined` if the partition is missing or lacks the subscription. */
-async function effectIn(
-  admin: PulsarAdmin,
-  name: string,
-  subscription: string,
-  target: SeekTarget,
-): Promise<SeekEffect | undefined> {
-  const log = await ifExists(admin.topics.internalStats(name));
-  const cursor = log && cursorOf(log.cursors, subscription);
-  if (log === undefined || cursor === undefined) return undefined;
-  const sizes = ledgerSizes(log);
-  const ends = { earliest: 0, latest: entriesOf(sizes) };
-  const start = typeof target === "number" ? await entriesBefore(admin, name, log, target) : ends[target];
-  return effectAt({ sizes, runs: openRuns(sizes, cursor) }, start);
+  times: PublishTimes = publishTimes(admin),
+): Promise<SeekPreview> {
+  const found = await each(partitionNames(topic, partitions), async (name) => {
+    const log = await ifExists(admin.topics.internalStats(name));
+    const cursor = log && cursorOf(log.cursors, subscription);
+    if (log === undefined || cursor === undefined) return [];
+    const sizes = ledgerSizes(log);
+    const search =
+      typeof target === "number"
+        ? await searchTime(admin, { name, log }, target, times)
+        : { start: target === "earliest" ? 0 : entriesOf(sizes) };
+    return { ...search, ...effectAt({ sizes, runs: openRuns(sizes, cursor) }, search.start) };
+  });
+  const total = (field: keyof SeekEffect): number => sumOf(found.flat(), (effect) => effect[field]);
+  return { again: total("again"), skipped: total("skipped"), kept: total("kept"), doubts: doubtsIn(found.flat()) };
 }
 
 /** Moves a subscription on all partitions that have it. Brokers delete idle partitions, and keep the topic. */
@@ -64,10 +72,34 @@ export async function seek(
   partitions: number,
   subscription: string,
   target: SeekTarget,
+  times: PublishTimes = publishTimes(admin),
 ): Promise<void> {
   const parts = (await readTopic(admin, topic.name, { partitions }))?.parts ?? [];
   const own = parts.filter(({ stats }) => Object.hasOwn(stats.subscriptions, subscription));
   // If no partition has the subscription, the cluster's answer says what is missing.
   const names = own.length > 0 ? own.map(({ name }) => name) : partitionNames(topic, partitions);
-  await each(names, (name) => admin.subscriptions.resetCursor(name, subscription, target));
+  await each(names, async (name) => {
+    if (typeof target !== "number") return admin.subscriptions.resetCursor(name, subscription, target);
+    const log = await admin.topics.internalStats(name);
+    const { start } = await searchTime(admin, { name, log }, target, times);
+    await seekToEntry(admin, { name, sizes: ledgerSizes(log) }, subscription, start);
+  });
+}
+
+/** Moves a subscription in one partition to the entry with a number, or behind the last one that `sizes` counts. */
+export async function seekToEntry(
+  admin: PulsarAdmin,
+  { name, sizes }: { readonly name: string; readonly sizes: readonly LedgerSize[] },
+  subscription: string,
+  start: number,
+): Promise<void> {
+  const entry = positionAt(sizes, start);
+  const last = sizes.at(-1);
+  // A consumer can still wait for compacted messages, which lie before the first entry of the log.
+  if (!last || (entry && start === 0)) return admin.subscriptions.resetCursor(name, subscription, "earliest");
+  const body = {
+    ...(entry ?? { ledgerId: last.ledgerId, entryId: last.entries }),
+    partitionIndex: partitionIndex(name),
+  };
+  await admin.request("POST", `${subscriptionAdminPath(name, subscription)}/resetcursor`, { body });
 }

@@ -10,8 +10,11 @@ const LOG = {
   currentLedgerEntries: 0,
 } as unknown as InternalStats;
 
-function adminAnswering(answer: Position): PulsarAdmin {
+const COMPACTED = { compactedLedger: { ledgerId: 7, entries: 1, size: 9 } };
+
+function adminAnswering(answer: Position, unknown: readonly string[] = []): PulsarAdmin {
   const messagesAt = async (_: string, ledgerId: number, entryId: number): Promise<object[]> => {
+    if (unknown.includes(`${ledgerId}:${entryId}`)) throw Object.assign(new Error("unreadable"), { status: 500 });
     const publishTime = TIMES[ledgerId]?.[entryId];
     return publishTime === undefined ? [] : [{ publishTime }];
   };
@@ -31,7 +34,19 @@ it.each([
 
 it("counts the entries that compaction has replaced, which Pulsar's search passes over", async () => {
   const admin = adminAnswering({ ledgerId: 5, entryId: 2 });
-  const log = { ...LOG, compactedLedger: { ledgerId: 7, entries: 1, size: 9 } };
+  const log = { ...LOG, ...COMPACTED };
   const counts = await Promise.all([5, 20, 25, 35, 41].map((timeMs) => entriesBefore(admin, "orders", log, timeMs)));
   expect(counts).toEqual([0, 1, 2, 4, 5]);
+});
+
+it.each([
+  ["the last entry", {}, ["5:2"], 41, [4, 5]],
+  ["the last entry of a compacted topic", COMPACTED, ["5:2"], 41, [4, 5]],
+  ["an entry before an earlier one", COMPACTED, ["5:0"], 35, [4, 4]],
+  ["the entry at the limit", COMPACTED, ["5:1"], 35, [2, 4]],
+  ["all entries", COMPACTED, ["3:0", "3:1", "5:0", "5:1", "5:2"], 25, [0, 5]],
+])("counts an unknown time only for a loss: %s", async (_, more, unknown, timeMs, counts) => {
+  const admin = adminAnswering({ ledgerId: 5, entryId: 2 }, unknown);
+  const count = (isLoss) => entriesBefore(admin, "orders", { ...LOG, ...more }, timeMs, { isLoss });
+  expect([await count(false), await count(true)]).toEqual(counts);
 });

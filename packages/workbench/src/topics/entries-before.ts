@@ -1,24 +1,31 @@
 import type { InternalStats, PulsarAdmin } from "@pulsewire/client/admin";
+import { type PublishTimes, publishTimes, UNANSWERED_MAX } from "./entry-reads.ts";
 import { entriesOf, entriesUpTo, ledgerSizes, type Position, positionAt } from "./positions.ts";
 import { compactedOf } from "./stored-data.ts";
 
-/** Resolves with the number of entries of a topic or partition that were published before a time in ms since 1970. */
+/**
+ * Resolves with the number of entries of a topic or partition that were published before a time in ms since 1970.
+ * An entry with an unknown time does not count, unless the result is a loss, which must never be too small.
+ */
 export async function entriesBefore(
   admin: PulsarAdmin,
   name: string,
   log: InternalStats,
   timeMs: number,
+  { times = publishTimes(admin), isLoss = false }: { times?: PublishTimes; isLoss?: boolean } = {},
 ): Promise<number> {
   const sizes = ledgerSizes(log);
   const all = entriesOf(sizes);
   if (all === 0 || timeMs <= 0) return 0;
   const isBefore = async (index: number): Promise<boolean> => {
+    let unknown = 0;
     // A marker has no time, so it goes with the next message.
-    for (let next = index; next < all; next++) {
-      const publishedMs = await publishTimeAt(admin, name, positionAt(sizes, next) as Position);
-      if (publishedMs !== undefined) return publishedMs < timeMs;
+    for (let next = index; next < all && unknown < UNANSWERED_MAX; next++) {
+      const time = await times(name, positionAt(sizes, next) as Position);
+      if (typeof time === "number") return time < timeMs || (isLoss && unknown > 0);
+      if (time === undefined) unknown++;
     }
-    return true;
+    return isLoss || unknown === 0;
   };
   // Pulsar searches the compacted ledger first, and so passes over the messages that a later one has replaced.
   if (compactedOf(log).entries > 0) return countWhile(all, isBefore);
@@ -39,10 +46,4 @@ async function countWhile(length: number, holds: (index: number) => Promise<bool
     else high = middle;
   }
   return low;
-}
-
-/** Resolves with `undefined` for an entry that is a marker of the broker, and no message. */
-export async function publishTimeAt(admin: PulsarAdmin, name: string, at: Position): Promise<number | undefined> {
-  const [message] = await admin.subscriptions.messagesAt(name, at.ledgerId, at.entryId);
-  return message?.publishTime;
 }

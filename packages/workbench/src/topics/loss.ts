@@ -8,6 +8,10 @@ import { compactedOf, offloadedOf } from "./stored-data.ts";
 import { readersIn, subscriptionsIn } from "./subscriptions.ts";
 import { wholeName } from "./topic-name.ts";
 
+/** The broker cannot take back what it has delivered. */
+export const STILL_PROCESSED =
+  "Connected consumers still process the messages that they have already fetched. To prevent that, stop them first.";
+
 /** What is lost with topics. */
 export interface DeletionLoss {
   /** Undefined if a scalable topic stores messages, because its statistics have only their size. */
@@ -70,6 +74,8 @@ export interface PolicyLoss {
   readonly excessBytes: number;
   /** Whether the figures include the whole backlog of a scalable topic, which does not tell the age of its entries. */
   readonly isUpperLimit: boolean;
+  /** Whether the policy limits a backlog that has connected consumers. */
+  readonly isHeld: boolean;
 }
 
 /** Resolves with what a policy drops from the parts to which it applies. */
@@ -86,11 +92,13 @@ export async function policyLoss(
   });
   const limit = sizeQuota?.limitSize ?? -1;
   const full = limit < 0 ? [] : parts.filter(({ stats }) => stats.backlogSize >= limit);
+  const subscriptions = parts.flatMap(({ stats }) => [...subscriptionsIn(stats).values()]);
   return {
     entries: counts.includes(undefined) ? undefined : sumOf(counts, (count = 0) => count),
     full: full.length,
     excessBytes: sumOf(full, ({ stats }) => stats.backlogSize - limit),
     isUpperLimit: parts.some((part) => isScalable(part.name) && backlogOf(part) > 0),
+    isHeld: retention === undefined && subscriptions.some((own) => own.msgBacklog > 0 && own.consumers.length > 0),
   };
 }
 
@@ -118,7 +126,7 @@ function waitingIn({ stats, log }: LoggedPart): Run[][] {
 async function backlogBefore(admin: PulsarAdmin, part: LoggedPart, timeMs: number): Promise<number> {
   const backlog = backlogOf(part);
   if (part.log === undefined || backlog === 0) return backlog;
-  const older = await entriesBefore(admin, part.name, part.log, timeMs);
+  const older = await entriesBefore(admin, part.name, part.log, timeMs, { isLoss: true });
   return sumOf(waitingIn(part), (runs) => entriesIn(runs, older));
 }
 
@@ -133,5 +141,6 @@ async function beyondRetention(
   if (part.log === undefined) return isUncounted(part) ? undefined : 0;
   const acknowledged = Math.min(storedEntries(part.log), ...waitingIn(part).flatMap(([first]) => first?.start ?? []));
   if (acknowledged === 0 || minutes === 0 || isTooLarge) return acknowledged;
-  return Math.min(acknowledged, await entriesBefore(admin, part.name, part.log, nowMs - minutes * 60_000));
+  const older = await entriesBefore(admin, part.name, part.log, nowMs - minutes * 60_000, { isLoss: true });
+  return Math.min(acknowledged, older);
 }
