@@ -58,7 +58,7 @@ test("a subscription waits for the restore that the log, explain and the console
   const explanation = await fetch(`${t.cluster.adminUrl}/api/v1/explain/persistent/public/default/t/s`);
   expect(await explanation.json()).toMatchObject({ reason: "Unreadable", remedy: expect.stringMatching(/^Restore /) });
   const request = { name: "persistent://public/default/t", subscription: "s", entries: 1 };
-  const { listed } = await planSkip(new Cluster(t.cluster.adminUrl, undefined), request);
+  const { listed } = await planSkip(new Cluster(t.cluster.adminUrl, undefined), request, 0);
   expect(listed).toMatchObject([{ kind: "archived" }]);
 
   bucket.onRead = undefined;

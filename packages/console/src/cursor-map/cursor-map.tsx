@@ -24,7 +24,7 @@ import { soleHolder } from "./holder.ts";
 
 /** Where a subscription is in its topic: what is acknowledged, who holds what, and what is waiting. */
 export function CursorMap({ topic: whole, subscription }: { topic: TopicRef; subscription: string }): ReactNode {
-  const { partition: topic, choice } = usePartition(whole, useExplainedPartition(whole, subscription));
+  const { partition: topic, choice } = usePartition(whole, Math.max(0, useExplainedPartition(whole, subscription)));
   const isKnown = useTopic(whole).data !== undefined;
   const isShown = topic.isPersistent && isKnown;
   const { data: stats } = useAnswer(
@@ -32,17 +32,19 @@ export function CursorMap({ topic: whole, subscription }: { topic: TopicRef; sub
     ({ admin }, signal) => admin.topics.internalStats(topic.name, { signal }),
     { everyMs: 1000, enabled: isShown },
   );
-  const hasControl = (useControl(2000).data ?? null) !== null;
+  const type = useTopic(whole).data?.stats.subscriptions[subscription]?.type;
+  // Only a server with faults and time lists what consumers hold, and only for the types that share their entries.
+  const isListed = Boolean(useControl(2000).data) && (type === "Shared" || type === "Key_Shared");
   const { data: held = [] } = useAnswer(
     ["held", topic.name, subscription],
     (cluster) => readHeld(cluster, topic.name, subscription),
-    { everyMs: 1000, enabled: isShown && hasControl },
+    { everyMs: 1000, enabled: isShown && isListed },
   );
   if (!isShown || stats === undefined) return null;
   return (
     <>
       {choice !== null && <div className="map">{choice}</div>}
-      <Cells topic={topic} stats={stats} subscription={subscription} held={hasControl ? held : undefined} />
+      <Cells topic={topic} stats={stats} subscription={subscription} held={isListed ? held : undefined} />
     </>
   );
 }
@@ -78,8 +80,7 @@ function Cells({ topic, stats, subscription, held: listed }: MapProps): ReactNod
       {blocking !== undefined && (
         <p className="why">
           <span>
-            <b>{held[blocking.holder ?? 0]?.consumer}</b> holds{" "}
-            {isOldest ? "the oldest unacknowledged entry," : "the entry"}{" "}
+            <b>{held[blocking.holder ?? 0]?.consumer}</b> holds {isOldest ? `the ${oldestIn(topic)},` : "the entry"}{" "}
             <span className="mono">{keyOf(blocking.first)}</span>.{" "}
             {!isOldest && `Older entries, from ${keyOf(oldest)} on, are not delivered yet. `}
             {holdingText(holding)}
@@ -119,17 +120,21 @@ function OldestEntry({
     <p className="why">
       {holder ? (
         <span>
-          <b>{holder}</b> holds the oldest unacknowledged entry, {entry}.
+          <b>{holder}</b> holds the {oldestIn(topic)}, {entry}.
         </span>
       ) : (
         <span>
-          The oldest unacknowledged entry is {entry}.
+          The {oldestIn(topic)} is {entry}.
           {stats.consumers.length > 0 && " The cluster's statistics do not say which consumer holds it, if any."}
         </span>
       )}
       <ShowMessage topic={topic} position={oldest} />
     </p>
   );
+}
+
+function oldestIn({ name }: TopicRef): string {
+  return `oldest unacknowledged entry${partitionIndex(name) < 0 ? "" : ` of partition ${partitionIndex(name)}`}`;
 }
 
 function ShowMessage({ topic, position }: { topic: TopicRef; position: Position }): ReactNode {

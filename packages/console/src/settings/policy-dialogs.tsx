@@ -1,4 +1,5 @@
 import { counted } from "@pulsewire/runtime/units";
+import { STILL_PROCESSED } from "@pulsewire/workbench/topics/loss";
 import { type ReactNode, useState } from "react";
 import { useClusterNow } from "../cluster/access/control.ts";
 import { type Change, type Effect, type Question, usePreview } from "../cluster/access/use-preview.ts";
@@ -68,18 +69,20 @@ function useQuestion<P extends PolicyName>(
   const { meaning, limits, drops, consequence } = POLICY_FORMS[policy];
   const nowMs = useClusterNow();
   const describe = (value: PolicyValues[P], effect: PolicyEffect): Effect => {
-    const { entries, full, overriding, isUpperLimit } = effect;
+    const { entries, full, overriding, isUpperLimit, isHeld } = effect;
+    const isLoss = (entries ?? 0) + full > 0 && (drops?.(value) ?? true);
     const parts = [
       meaning(value),
       entries === undefined
         ? "What that drops now is unknown, because scalable topics do not count their entries."
         : consequence(value, { ...effect, entries }),
       isUpperLimit && entries && "That is an upper limit: the whole backlog of each scalable topic counts.",
+      isLoss && isHeld && STILL_PROCESSED,
       overriding > 0 && `It does not apply to ${counted(overriding, "topic")} with an own value.`,
     ];
     const text = parts.filter(Boolean).join(" ");
     if (entries === undefined) return { text, change, loss: "unknown" };
-    return { text, change, loss: entries + full > 0 && (drops?.(value) ?? true) ? "growing" : undefined };
+    return { text, change, loss: isLoss ? "growing" : undefined };
   };
   const others = scope.topic ? "" : " Topics with a value of their own keep it.";
   return (value) => {

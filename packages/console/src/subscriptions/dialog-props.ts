@@ -5,8 +5,6 @@ export interface DialogProps {
   topic: TopicRef;
   partitions: number;
   subscription: string;
-  /** The type of the subscription, such as `Shared`. */
-  type: string;
   hasConsumers: boolean;
   onClose: () => void;
 }

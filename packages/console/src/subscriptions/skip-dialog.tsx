@@ -1,25 +1,30 @@
 import { counted } from "@pulsewire/runtime/units";
+import { readMessage } from "@pulsewire/workbench/messages/read-message";
 import { parseId } from "@pulsewire/workbench/messages/written-id";
+import { STILL_PROCESSED } from "@pulsewire/workbench/topics/loss";
 import { keyOf } from "@pulsewire/workbench/topics/positions";
-import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
+import { partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
-import { useClusterNow } from "../cluster/access/control.ts";
+import { useAnswer } from "../cluster/access/use-answer.ts";
 import { type Question, usePreview } from "../cluster/access/use-preview.ts";
-import { isShared, planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
+import { planSkip, type SkipPlan, type SkippedEntry, skip } from "../cluster/subscriptions/skip-plan.ts";
 import { useExplainedPartition } from "../cluster/subscriptions/use-explanation.ts";
 import { usePartition } from "../topics/partition-choice.tsx";
 import { Confirm } from "../ui/confirm.tsx";
 import { TextField, useField, wholeNumberIn } from "../ui/fields.tsx";
 import { ENTRY_HELP, entryCount, time } from "../ui/format.ts";
+import { lineOf } from "../ui/payload.tsx";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 import type { DialogProps } from "./dialog-props.ts";
 
+/** Number of entries whose key and value the dialog shows. Each takes a reader. */
+const SHOWN_MAX = 3;
+
 /** Lists entries of the backlog of one partition, and drops exactly these. */
-export function SkipDialog({ topic, subscription, type, onClose }: DialogProps): ReactNode {
+export function SkipDialog({ topic, partitions, subscription, hasConsumers, onClose }: DialogProps): ReactNode {
   const explained = useExplainedPartition(topic, subscription);
   const [proposed, propose] = useState(explained);
   const { partition, choice } = usePartition(topic, proposed);
-  const nowMs = useClusterNow();
   const index = partitionIndex(partition.name);
   const count = useField("1", (text) => (wholeNumberIn(text) >= 1 ? undefined : "Enter a whole number from 1 on."));
   const start = useField("", (text) => mistakeInFirst(text, index));
@@ -28,14 +33,16 @@ export function SkipDialog({ topic, subscription, type, onClose }: DialogProps):
   const question: Question<SkipPlan> = {
     inputs: request,
     isFixed: true,
-    read: (cluster) => planSkip(cluster, request, nowMs),
+    read: (cluster) => planSkip(cluster, request, cluster.now()),
     describe: (plan) => ({
-      text: effectText(plan),
+      text: effectText(plan, hasConsumers),
       change: { run: (cluster) => skip(cluster, plan) },
       loss: "counted",
     }),
   };
-  const preview = usePreview((count.mistake ?? start.mistake) ? undefined : question);
+  const asked =
+    partitions > 0 && index < 0 ? { text: "Choose the partition whose messages you want to skip." } : question;
+  const preview = usePreview((count.mistake ?? start.mistake) ? undefined : asked);
   const plan = preview.answer;
   // A later explanation must not change the partition while the user reads a plan.
   if (plan === undefined && proposed !== explained) propose(explained);
@@ -45,21 +52,35 @@ export function SkipDialog({ topic, subscription, type, onClose }: DialogProps):
       <TextField label="Number of entries" isNumber {...count}>
         {choice}
       </TextField>
-      {isShared(type) && (
-        <TextField label="First entry" placeholder="the one that blocks the subscription" {...start} />
-      )}
+      <TextField label="First entry" placeholder="the oldest one that is due" {...start} />
       <ul className="skipped" aria-label="Skipped entries">
-        {plan?.listed.map((entry) => (
+        {plan?.listed.map((entry, nth) => (
           <li key={keyOf(entry)}>
             <ViewLink view={topicView(topic, "messages", { message: `${keyOf(entry)}:${index}` })}>
               {keyOf(entry)}
             </ViewLink>{" "}
             {contentOf(entry)}
             {entry.dueMs !== undefined && `, delayed until ${time(entry.dueMs).slice(0, 19)}`}
+            {nth < SHOWN_MAX && <FirstMessage topic={topic} id={`${keyOf(entry)}:${index}`} />}
           </li>
         ))}
       </ul>
     </Confirm>
+  );
+}
+
+/** Shows the key and the value of an entry's first message, if they can be read. */
+function FirstMessage({ topic, id }: { topic: TopicRef; id: string }): ReactNode {
+  const { data } = useAnswer(
+    ["skipped", topic.name, id],
+    async (cluster) => (await readMessage(cluster, topic, id)) ?? null,
+  );
+  if (!data) return null;
+  return (
+    <div className="mono">
+      {data.key !== undefined && <b>{data.key} </b>}
+      {lineOf(data)}
+    </div>
   );
 }
 
@@ -90,12 +111,17 @@ function sizeOf({ entries, listed }: SkipPlan): string {
   return `${entryCount(entries)} with ${messages}`;
 }
 
-function effectText(plan: SkipPlan): string {
+function effectText(plan: SkipPlan, hasConsumers: boolean): string {
   const { entries, listed, last } = plan;
-  const more =
-    entries > listed.length ? ` The list shows the first ${listed.length}, and the last is ${keyOf(last)}.` : "";
-  const archived = listed.some(({ kind }) => kind === "archived")
-    ? " Archived entries are intact. To receive them, restore their ledger in the object storage instead."
-    : "";
-  return `The subscription drops ${sizeOf(plan)} for good.${more}${archived} ${ENTRY_HELP}`;
+  const has = (kind: SkippedEntry["kind"]): boolean => listed.some((entry) => entry.kind === kind);
+  const parts = [
+    `The subscription drops ${sizeOf(plan)} for good.`,
+    entries > listed.length && `The list shows the first ${listed.length}, and the last is ${keyOf(last)}.`,
+    has("archived") &&
+      "Archived entries are intact. To receive them, restore their ledger in the object storage instead.",
+    has("unreadable") && "If an unreadable entry is a chunk, skip all chunks of its message.",
+    ENTRY_HELP,
+    hasConsumers && STILL_PROCESSED,
+  ];
+  return parts.filter(Boolean).join(" ");
 }

@@ -1,12 +1,14 @@
 import { counted } from "@pulsewire/runtime/units";
 import { ifAllowed } from "@pulsewire/workbench/admin/requests";
 import { type Backlog, countBacklog, dropCounted } from "@pulsewire/workbench/subscriptions/backlog";
-import { type SeekEffect, type SeekTarget, seek, seekEffect } from "@pulsewire/workbench/subscriptions/seek";
+import { type SeekPreview, type SeekTarget, seek, seekEffect } from "@pulsewire/workbench/subscriptions/seek";
 import { readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
+import { publishTimes } from "@pulsewire/workbench/topics/entry-reads";
+import { STILL_PROCESSED } from "@pulsewire/workbench/topics/loss";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
-import { useClusterNow } from "../cluster/access/control.ts";
+import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { type Change, type Question, usePreview } from "../cluster/access/use-preview.ts";
 import { deleteSubscription, retryTopicToLeave } from "../cluster/changes/resources.ts";
 import { Confirm } from "../ui/confirm.tsx";
@@ -47,19 +49,22 @@ function localTime(ms: number): string {
 
 function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: DialogProps): ReactNode {
   const [place, setPlace] = useState<"earliest" | "latest" | "time">("time");
-  const nowMs = useClusterNow();
+  const shown = useCluster();
+  const nowMs = shown.earlierNow();
+  // The preview counts again and again, but reads each entry once.
+  const [times] = useState(() => publishTimes(shown.admin));
   const time = useField(localTime(nowMs - 600_000), (text) =>
     place === "time" && !(Date.parse(text) >= 0) ? "Enter a time since 1970." : undefined,
   );
   const target: SeekTarget = place === "time" ? Date.parse(time.value) : place;
-  const change: Change = { run: (cluster) => seek(cluster, topic, partitions, subscription, target) };
+  const change: Change = { run: (cluster) => seek(cluster, topic, partitions, subscription, target, times) };
   const isAhead = target === "latest" || Number(target) > nowMs;
-  const question: Question<SeekEffect> = {
+  const question: Question<SeekPreview> = {
     inputs: target,
     unchecked: change,
-    read: (cluster) => seekEffect(cluster, topic, partitions, subscription, target),
+    read: (cluster) => seekEffect(cluster, topic, partitions, subscription, target, times),
     describe: (effect) => ({
-      text: effectText(effect) + (hasConsumers ? " Its consumers are disconnected for a moment." : ""),
+      text: effectText(effect, hasConsumers),
       change,
       loss: effect.skipped === 0 ? undefined : isAhead ? "growing" : "counted",
     }),
@@ -97,13 +102,14 @@ function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: 
   );
 }
 
-function effectText({ again, skipped, kept }: SeekEffect): string {
-  if (again + skipped + kept === 0) return "Nothing changes: the subscription is already there.";
+function effectText({ again, skipped, kept, doubts }: SeekPreview, hasConsumers: boolean): string {
   const parts = [
     again > 0 && `Consumers receive ${entryCount(again)} again, although already acknowledged.`,
-    skipped > 0 && `Consumers never receive ${entryCount(skipped)} of the backlog.`,
-    kept > 0 && `The backlog keeps ${entryCount(kept)}, and a partly acknowledged batch is delivered whole.`,
-    ENTRY_HELP,
+    skipped > 0 && `The subscription drops ${entryCount(skipped)} of its backlog.`,
+    kept > 0 && `The backlog keeps ${entryCount(kept)}, and a partly acknowledged batch can repeat whole.`,
+    again + skipped + kept === 0 ? "Nothing changes: the subscription is already there." : ENTRY_HELP,
+    ...doubts,
+    hasConsumers && "Its consumers are disconnected for a moment, and still finish the messages in progress.",
   ];
   return parts.filter(Boolean).join(" ");
 }
@@ -113,12 +119,12 @@ function sizeOf({ entries, messagesMax }: Backlog): string {
   return `${entryCount(entries)} with up to ${counted(messagesMax, "message")}`;
 }
 
-function ClearDialog({ topic, partitions, subscription, onClose }: DialogProps): ReactNode {
+function ClearDialog({ topic, partitions, subscription, hasConsumers, onClose }: DialogProps): ReactNode {
   const preview = usePreview({
     isFixed: true,
     read: (cluster) => countBacklog(cluster, topic, partitions, subscription),
     describe: (backlog) => ({
-      text: `Consumers never receive the ${sizeOf(backlog)} in the backlog. ${ENTRY_HELP} Messages that arrive from now on are kept.`,
+      text: `The subscription drops the ${sizeOf(backlog)} in its backlog for good. ${ENTRY_HELP} Messages that arrive from now on are kept.${hasConsumers ? ` ${STILL_PROCESSED}` : ""}`,
       change: { run: (cluster) => dropCounted(cluster, subscription, backlog.ends) },
       loss: "counted",
     }),

@@ -89,7 +89,6 @@ function SubscriptionCard({ topic, name, subscription, history, partitions }: Su
             topic={topic}
             partitions={partitions}
             subscription={name}
-            type={type}
             hasBacklog={msgBacklog > 0}
             hasConsumers={consumers.length > 0}
           />
@@ -150,8 +149,11 @@ function consumerColumns(
     {
       title: "Unacknowledged",
       isNumber: true,
+      // Brokers count them only for the shared types.
       cell: ({ unackedMessages, blockedConsumerOnUnackedMsgs }) => (
-        <span className={blockedConsumerOnUnackedMsgs ? "warn" : ""}>{formatCount(unackedMessages)}</span>
+        <span className={blockedConsumerOnUnackedMsgs ? "warn" : ""}>
+          {type === "Exclusive" || type === "Failover" ? "–" : formatCount(unackedMessages)}
+        </span>
       ),
     },
     {

@@ -54,7 +54,7 @@ export function ClusterTime(): ReactNode {
       <p>
         <b>{text.slice(11, 19)}</b> <span className="soft">{text.slice(0, 10)}</span>
       </p>
-      {aheadMs > 0 && <span className="warn">{formatDuration(aheadMs)} ahead of real time</span>}
+      {aheadMs > 0 && <span className="warn">{formatDuration(aheadMs)} ahead</span>}
       <div>
         <ActionButton action={() => change({ paused: !data.paused })}>{data.paused ? "Run" : "Pause"}</ActionButton>
         {STEPS.map(([title, advanceMs]) => (

@@ -1,3 +1,4 @@
+import { STILL_PROCESSED } from "@pulsewire/workbench/topics/loss";
 import type { ReactNode } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
 import { usePreview } from "../cluster/access/use-preview.ts";
@@ -31,7 +32,7 @@ export function JumpDialog({ jump, onClose }: { jump: Jump; onClose: () => void 
     unchecked: jump,
     read: (cluster) => expiringUntil(cluster, cluster.now() + advanceMs),
     describe: (entries) => ({
-      text: `Time cannot move back. A time to live or a quota drops ${entries === 0 ? "no entries" : `up to ${entryCount(entries)}`} that consumers have not acknowledged. An entry counts once for each subscription.`,
+      text: `Time cannot move back. A time to live or a quota drops ${entries === 0 ? "no entries" : `up to ${entryCount(entries)}`} that consumers have not acknowledged. An entry counts once for each subscription.${entries > 0 ? ` ${STILL_PROCESSED}` : ""}`,
       change: jump,
       loss: entries > 0 ? "growing" : undefined,
     }),

@@ -8,16 +8,26 @@ type Range = readonly [first: number, last: number];
 
 /** The options with which a further consumer can join a subscription. */
 export interface Joining {
-  readonly type: "Shared" | "Key_Shared";
+  readonly type: "Exclusive" | "Shared" | "Key_Shared";
   readonly keySharedPolicy?: KeySharedPolicy;
 }
 
 /**
  * Returns how to join the consumers of a subscription on one partition. A broker requires the same policy from all of
  * them. Throws a `UsageError` if there is no room for another consumer.
+ * @param need The sentence that starts that error, and says why a consumer is needed.
  */
-export function joiningOf({ type, consumers, keySharedMode, allowOutOfOrderDelivery }: SubscriptionStats): Joining {
-  if (type !== "Key_Shared") return { type: "Shared" };
+export function joiningOf(
+  { type, consumers, keySharedMode, allowOutOfOrderDelivery }: SubscriptionStats,
+  need: string,
+): Joining {
+  if (type === "Shared") return { type };
+  if (type !== "Key_Shared") {
+    if (consumers.length === 0) return { type: "Exclusive" };
+    throw new UsageError(
+      `${need} Only a consumer can keep them, and this ${type} subscription has an active one. Stop its consumers first, or start at the oldest entry to drop the older ones too.`,
+    );
+  }
   const order = { allowOutOfOrderDelivery: allowOutOfOrderDelivery === true };
   if (keySharedMode !== "STICKY") return { type, keySharedPolicy: { mode: "AutoSplit", ...order } };
   const taken = consumers.flatMap(rangesOf);
@@ -26,7 +36,7 @@ export function joiningOf({ type, consumers, keySharedMode, allowOutOfOrderDeliv
   );
   if (free !== undefined) return { type, keySharedPolicy: { mode: "Sticky", ranges: [[free, free]], ...order } };
   throw new UsageError(
-    "Stop a consumer first. Only a consumer can drop an entry behind older ones, and the sticky ranges leave no room for another.",
+    `${need} Only a consumer can keep them, and the sticky ranges leave no room for another. Stop a consumer first.`,
   );
 }
 

@@ -116,7 +116,7 @@ async function checkSeek(scene: Scene): Promise<void> {
   await view.open("topic/subscriptions?topic=holes");
   await click(scene, "Seek…");
   await view.page.getByLabel("the next new message").check();
-  await view.shows("Consumers never receive 1 entry of the backlog", "a seek loses only unacknowledged entries");
+  await view.shows("drops 1 entry of its backlog", "a seek loses only unacknowledged entries");
   await view.page.getByLabel("the first stored message").check();
   await view.shows("Consumers receive 99 entries again", "a seek counts single acknowledgements");
   await confirm(scene, "Move the subscription");
@@ -136,7 +136,7 @@ async function checkSkipById(scene: Scene): Promise<void> {
     "does not call a later entry the oldest",
   );
   await click(scene, "Skip…");
-  await view.shows(`${ledgerId}:5 message`, "starts at the entry that a consumer holds");
+  await view.shows(`${ledgerId}:5 message`, "starts at the oldest entry that is due");
   await view.page.getByLabel("First entry").fill(`${ledgerId}:9`);
   await view.shows(`The entry ${ledgerId}:9 is not in the backlog`, "rejects an unknown entry");
   await view.page.getByLabel("First entry").fill(`${ledgerId}:5:-1`);

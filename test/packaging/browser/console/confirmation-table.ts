@@ -43,7 +43,7 @@ export const CONFIRMATIONS: Readonly<Record<string, ConfirmationRow>> = {
     kind: "fixed",
     open: (user) => user.open(SUBSCRIPTIONS, "Clear…"),
     verb: "Clear 1 entry",
-    count: () => /never receive the 1 entry/,
+    count: () => /drops the 1 entry/,
     outcome: /5 entries behind/,
   },
   "deleting a subscription with retries": {
@@ -80,7 +80,7 @@ export const CONFIRMATIONS: Readonly<Record<string, ConfirmationRow>> = {
     kind: "growing",
     open: (user) => user.open(SUBSCRIPTIONS, "Seek…", "the next new message"),
     verb: "Move the subscription",
-    count: (messages) => new RegExp(`never receive ${messages} entries`),
+    count: (messages) => new RegExp(`drops ${messages} entries`),
   },
   "a quota by size": {
     kind: "growing",

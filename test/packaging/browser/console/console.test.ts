@@ -271,7 +271,7 @@ async function checkDeadLetters(view: ConsolePage, client: PulsarClient): Promis
   await view.open("topic/subscriptions?topic=public/default/refunds");
   await view.page.getByRole("button", { name: "Seek…" }).first().click();
   await view.page.getByLabel("the next new message").check();
-  await view.shows(/Consumers never receive/, "says what moving a subscription does");
+  await view.shows(/The subscription drops/, "says what moving a subscription does");
   await view.isAccessible("moving a subscription");
 }
 

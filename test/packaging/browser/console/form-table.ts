@@ -137,7 +137,7 @@ async function checkSeekTime(scene: Scene): Promise<void> {
   // The year lies between the day and the hour, and is invalid until its last digit.
   await user.typeTime("Time", "1→→2999");
   assert.match(String(await user.textIn("Time")), /^2999-01-/);
-  await user.sees(/never receive 12 entries/);
+  await user.sees(/drops 12 entries/);
   await user.click("Move the subscription");
   await eventually(async () => assert.equal((await admin.topics.stats("orders")).subscriptions.billing?.msgBacklog, 0));
 }

@@ -239,21 +239,21 @@ it("moves a subscription to its start although the unused time is incomplete", a
 it.for([
   ["Asia/Kolkata", "+05:30"],
   ["Pacific/Honolulu", "-10:00"],
-])("proposes and judges the time of a seek by the cluster's clock in %s", async ([timezoneId, offset]) => {
+])("proposes and judges the time of a seek by the earlier clock in %s", async ([timezoneId, offset]) => {
   await using cluster = await startWithControl({ consoleControl: true, controlPort: 0 });
   await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
   await new PulsarAdmin({ serviceUrl: cluster.adminUrl }).subscriptions.create("orders", "billing");
-  await client.send("orders", "a day old");
+  await client.send("orders", "with the real time");
   await client.close();
   await fetch(`${cluster.controlUrl}/time`, { method: "POST", body: JSON.stringify({ advanceMs: 86_400_000 }) });
   const view = new ConsolePage(await openPage(browser(), { timezoneId }), cluster);
   await view.open("topic/subscriptions?topic=orders");
-  await view.shows("Cluster time");
+  await view.shows(/^(23 h 59 min|1 day) ahead/);
   await view.page.getByRole("button", { name: "Seek…" }).click();
   const proposedMs = Date.parse(`${await view.page.getByLabel("Time", { exact: true }).inputValue()}${offset}`);
-  expect(Math.round((proposedMs - Date.now()) / 3_600_000)).toBe(24);
-  await view.shows("Consumers never receive 1 entry");
-  expect(await view.page.getByText("Messages that arrive later go too").count()).toBe(0);
+  expect(Math.round((proposedMs - Date.now()) / 300_000)).toBe(-2);
+  await view.shows("The backlog keeps 1 entry");
+  expect(await view.page.getByText("The subscription drops").count()).toBe(0);
 });
 
 it("names the scalable topics that keep a namespace from being deleted", async () => {

@@ -76,9 +76,11 @@ async function fetchEither(cluster: Cluster, path: string, init: RequestInit): P
 /** Resolves with the cluster's faults and time, or with `null` if it has none. Rejects if the user may not see them. */
 export async function readControl(cluster: Cluster): Promise<ControlState | null> {
   try {
+    const askedMs = Date.now();
     const state = await controlRequest<ControlState | undefined>(cluster, "GET", "/");
     if (state?.controlUrl === undefined) return null;
-    const aheadMs = state.now - Date.now();
+    // The answer is from some moment of the request, so keep the known difference as far as it fits.
+    const aheadMs = Math.min(Math.max(cluster.now(), state.now) - Date.now(), state.now - askedMs);
     cluster.now = () => (state.paused ? state.now : Date.now() + aheadMs);
     if (ports.get(cluster)?.url !== state.controlUrl) await findPort(cluster, state.controlUrl);
     // A browser that reaches the control port reaches the other brokers too.

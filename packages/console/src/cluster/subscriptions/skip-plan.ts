@@ -1,6 +1,8 @@
 import { adminPath } from "@pulsewire/protocol/rest-paths";
+import { each } from "@pulsewire/workbench/admin/requests";
 import { dropCounted, type OpenEntries, openEntries } from "@pulsewire/workbench/subscriptions/backlog";
 import { type Joining, joiningOf } from "@pulsewire/workbench/subscriptions/joining";
+import { ENTRY_MS, entryReads } from "@pulsewire/workbench/topics/entry-reads";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
 import {
   comparePositions,
@@ -8,13 +10,11 @@ import {
   entriesUpTo,
   keyOf,
   type Position,
-  parsePosition,
   positionIn,
 } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { Cluster } from "../access/cluster.ts";
-import { readHeld } from "../access/control.ts";
 
 /** Number of entries that a preview reads and lists. */
 const LISTED_MAX = 100;
@@ -49,13 +49,8 @@ export interface SkipRequest {
   readonly name: string;
   readonly subscription: string;
   readonly entries: number;
-  /** Default: the entry that blocks the subscription. */
+  /** Default: the oldest unacknowledged entry that is due. */
   readonly first?: Position | undefined;
-}
-
-/** Returns whether the consumers of a subscription can acknowledge an entry before older ones. */
-export function isShared(type: string | undefined): type is Joining["type"] {
-  return type === "Shared" || type === "Key_Shared";
 }
 
 /** Resolves with the entries that a skip would drop. Rejects with a `UsageError` if the skip is impossible. */
@@ -65,18 +60,24 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
   const open = await openEntries(cluster, name, subscription);
   if (stats === undefined || !open?.runs.length) throw new UsageError("There is no backlog here.");
   const { sizes, runs } = open;
-  const first = request.first ?? (isShared(stats.type) ? await blocking(cluster, request, open, nowMs) : undefined);
-  const older = first === undefined ? 0 : entriesIn(runs, entriesUpTo(sizes, first) - 1);
+  const read = entryReads((own, position) => describeEntry(cluster, own, position));
+  const describeAt = async (position: Position): Promise<SkippedEntry> =>
+    (await read(name, position)) ?? { ...position, kind: "unreadable", messages: 0, dueMs: undefined };
+  const first = request.first ?? (await oldestDue(open, describeAt, nowMs));
+  const older = entriesIn(runs, entriesUpTo(sizes, first) - 1);
   const at = (nth: number): Position | undefined => positionIn(sizes, runs, older + nth);
   const found = at(0);
-  if (first !== undefined && (found === undefined || comparePositions(found, first) !== 0)) {
+  if (found === undefined || comparePositions(found, first) !== 0) {
     throw new UsageError(`The entry ${keyOf(first)} is not in the backlog`);
   }
-  const joining = older > 0 ? joiningOf(stats) : undefined;
+  const joining =
+    older > 0
+      ? joiningOf(stats, `The entry ${keyOf(first)} lies behind older ones, from ${keyOf(at(-older) as Position)} on.`)
+      : undefined;
   const entries = Math.min(request.entries, entriesIn(runs) - older);
   if (older > 0 && entries > LISTED_MAX) throw new UsageError(`Skip at most ${LISTED_MAX} entries if older ones stay`);
-  const describe = (nth: number): Promise<SkippedEntry> => describeEntry(cluster, name, at(nth) as Position);
-  const listed = await Promise.all(Array.from({ length: Math.min(entries, LISTED_MAX) }, (_, nth) => describe(nth)));
+  const describe = (nth: number): Promise<SkippedEntry> => describeAt(at(nth) as Position);
+  const listed = await each(Array(Math.min(entries, LISTED_MAX)).keys(), describe);
   const isListed = listed.length === entries;
   const known = isListed ? listed : [await describe(entries - 1)];
   const more = await restOfMessages(known, entriesIn(runs) - older - entries, (nth) => describe(entries + nth));
@@ -85,16 +86,14 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
   return { name, subscription, entries: total, listed, last: at(total - 1) as Position, open, joining };
 }
 
-/** Resolves with the oldest entry that a consumer holds. If the cluster names none, with the oldest that is due. */
-async function blocking(cluster: Cluster, request: SkipRequest, open: OpenEntries, nowMs: number): Promise<Position> {
-  const { sizes, runs } = open;
-  // Only a server with faults and time has this list.
-  const held = await readHeld(cluster, request.name, request.subscription).catch(() => []);
-  const positions = held.flatMap(({ entries }) => entries.flatMap((entry) => parsePosition(entry) ?? []));
-  const [oldestHeld] = positions.sort(comparePositions);
-  if (oldestHeld !== undefined) return oldestHeld;
+/** An entry whose delivery time is unknown counts as due. */
+async function oldestDue(
+  { sizes, runs }: OpenEntries,
+  describe: (position: Position) => Promise<SkippedEntry>,
+  nowMs: number,
+): Promise<Position> {
   for (let nth = 0; nth < Math.min(entriesIn(runs), LISTED_MAX); nth++) {
-    const entry = await describeEntry(cluster, request.name, positionIn(sizes, runs, nth) as Position);
+    const entry = await describe(positionIn(sizes, runs, nth) as Position);
     if ((entry.dueMs ?? 0) <= nowMs) return entry;
   }
   const oldest = keyOf(positionIn(sizes, runs, 0) as Position);
@@ -119,6 +118,7 @@ async function restOfMessages(
   const rest: SkippedEntry[] = [];
   while (begun.size > 0 && rest.length < Math.min(following, LISTED_MAX)) {
     const entry = await describe(rest.length);
+    if (entry.kind === "unreadable") break;
     note(entry);
     rest.push(entry);
   }
@@ -126,10 +126,10 @@ async function restOfMessages(
   return begun.size === 0 ? rest : [];
 }
 
-/** Reads what the cluster says about an entry, without its payload. */
+/** Reads what the cluster says about an entry, without its payload. Rejects if it does not answer in time. */
 export async function describeEntry(cluster: Cluster, name: string, position: Position): Promise<SkippedEntry> {
   const path = `${adminPath(name)}/ledger/${position.ledgerId}/entry/${position.entryId}`;
-  const response = await cluster.get(path);
+  const response = await cluster.get(path, AbortSignal.timeout(ENTRY_MS));
   const { ok, headers } = response;
   if (ok) await response.body?.cancel();
   const due = Date.parse(headers.get("x-pulsar-deliver-at-time") ?? "");

@@ -26,7 +26,7 @@ export function useExplanation(topic: TopicRef, subscription: string): Explanati
   return backlog === 0 || data === undefined || isHarmless(data.reason) ? undefined : data;
 }
 
-/** Returns the number of the partition that the explanation describes, or 0 if there is none. */
+/** Returns the number of the partition that the explanation describes, or -1 if there is none. */
 export function useExplainedPartition(topic: TopicRef, subscription: string): number {
-  return Math.max(0, partitionIndex(useExplanation(topic, subscription)?.topic ?? ""));
+  return partitionIndex(useExplanation(topic, subscription)?.topic ?? "");
 }
