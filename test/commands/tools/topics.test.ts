@@ -199,6 +199,8 @@ it("counts the open letters of a topic with any name, and leaves out those that 
   await runCli("dead-letters", "orders", "billing", ...flags, "--dismiss", "--count", "2", "--yes");
   expect((await topics())[1]).toMatch(/attic .* 4 open letters/);
   expect(await json("attic")).toMatchObject({ backlogEntries: 5, openLetters: { count: 4, isEstimate: false } });
+  await runCli("dead-letters", "orders", "billing", ...flags, "--dismiss", "--yes");
+  expect((await topics())[1]).toMatch(/attic .* 0 open letters/);
   expect(await json("orders")).not.toHaveProperty("openLetters");
 });
 

@@ -134,7 +134,7 @@ export async function tellingMessage(cluster: Cluster, names: readonly string[])
 
 /** The number of open letters in a topic. */
 export interface LetterCount {
-  /** `undefined` if the topic has only other messages, which name no origin. */
+  /** `undefined` if the topic has only other messages, and has never had a return. */
   readonly letters: number | undefined;
   /** Whether the entries beyond a sample, each of which counts as one letter, may well have another number. */
   readonly isEstimate: boolean;
@@ -163,7 +163,8 @@ export async function countOpenLetters(
     const letters = (await peek(cluster, stretch.name, at))?.filter((one) => sourceOf(one) && isOpen(one.messageId));
     return letters?.reduce((sum, { chunk }) => sum + 1 / (chunk?.count ?? 1), 0) ?? 1;
   });
-  if (entries > 0 && counts.every((count) => count === 0)) return { letters: undefined, isEstimate: false, stretches };
+  const isUnmarked = entries > 0 && stretches.every(({ cursor }) => cursor.markDeletePosition === "");
+  if (isUnmarked && counts.every((count) => count === 0)) return { letters: undefined, isEstimate: false, stretches };
   const letters = Math.round(counts.reduce((sum, count) => sum + count, entries - counts.length));
   const isEstimate = entries > counts.length && (isLarge || counts.some((count) => count !== 1));
   return { letters, isEstimate, stretches };
