@@ -21,6 +21,7 @@ export {
   typeUnder,
 } from "./avro-type.ts";
 export { dayText, epochDay, floorDivide, nanoOfDay, SECOND_NANOS, splitDateTime, timeText } from "./calendar.ts";
+export { checkField, type Format } from "./check-field.ts";
 export { avroDecoder } from "./decode.ts";
 export { defaultIn } from "./default-value.ts";
 export { avroEncoder, reject } from "./encode.ts";
@@ -67,6 +68,7 @@ export { sameType } from "./same-type.ts";
 export { encodeAvroJson } from "./standard-json.ts";
 export { alternativesOf, shapesIn } from "./validators/alternatives.ts";
 export { avroDefinition, isAvroName } from "./validators/avro-definition.ts";
+export { eventChecker } from "./validators/event-checker.ts";
 export {
   areApart,
   EVENTS_PROPERTY,

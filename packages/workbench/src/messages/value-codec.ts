@@ -5,6 +5,7 @@ import {
   decodeAvro,
   encodeAvro,
   encodeAvroJson,
+  eventChecker,
   isJsonArray,
   isJsonObject,
   type Json,
@@ -115,7 +116,12 @@ function textCodec(read: (data: Uint8Array) => string | undefined): ValueCodec {
 
 function jsonCodec(info: SchemaInfo, { client }: CodecLibraries): ValueCodec {
   const checked = client.autoProduceSchema().bind?.(info) as Schema<Uint8Array>;
-  const fromJson = (source: string): Encoded => ({ data: checked.encode(toUtf8(source)) });
+  const checkEvents = eventChecker(new TextDecoder().decode(info.schema), info.properties);
+  const fromJson = (source: string): Encoded => {
+    const data = checked.encode(toUtf8(source));
+    checkEvents?.(source);
+    return { data };
+  };
   return {
     isText: true,
     toJson(data) {
