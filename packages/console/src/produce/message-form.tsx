@@ -17,7 +17,7 @@ import { Form } from "../ui/form.tsx";
 import { useViewState } from "../views/view-state.tsx";
 import { firstValue } from "./first-value.ts";
 import { useProperties } from "./property-rows.tsx";
-import { type Draft, ValueEditor, writtenText } from "./value-editor.tsx";
+import { type Draft, fittedDraft, ValueEditor, writtenText } from "./value-editor.tsx";
 
 /** Sends a message, given what differs from the copied one. Resolves with the confirmation to show. */
 export type Send = (cluster: Cluster, changes: Partial<OutgoingMessage>) => Promise<ReactNode>;
@@ -47,6 +47,11 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
   const [rejected, setRejected] = useState<{ draft: Draft; reason: string }>();
   const misfit = rejected?.draft === draft ? rejected.reason : undefined;
   const [mode, setMode] = useViewState("edit", "fields");
+  const [known, setKnown] = useState(definition);
+  if (known !== definition) {
+    setKnown(definition);
+    if (definition && mode !== "json") setDraft(fittedDraft(definition, draft));
+  }
   const key = useField(copy?.key ?? "");
   const delay = useField("", mistakeInDelay);
   const { properties, rows } = useProperties(copy?.properties ?? {});
@@ -73,13 +78,14 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
     report(await send?.(cluster, changes));
   };
   const isUsedUp = sendsOnce && action.run?.state === "done";
+  const shown = isUsedUp ? { ...action, dismiss: () => undefined } : action;
   return (
     <section className="card" aria-label="Send a message">
       <header>
         <h2>{copy === null ? "Send a message" : `Edit and resend ${copy.id}`}</h2>
         {schema !== null && <span className="pill">{`${schema.type} schema, version ${schema.version}`}</span>}
       </header>
-      <Form action={action} verb="Send message" task={send && !isUsedUp ? { run } : undefined}>
+      <Form action={shown} verb="Send message" task={send && !isUsedUp ? { run } : undefined}>
         {note}
         {copy?.content.kind === "encrypted" ? (
           <p className="soft">The value is encrypted, so the console cannot send it.</p>

@@ -14,6 +14,7 @@ import { usePreview } from "../cluster/access/use-preview.ts";
 import { useLetterState } from "../cluster/messages/use-letters.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
 import { Loaded } from "../ui/loaded.tsx";
+import { Notice } from "../ui/notice.tsx";
 import { LetterOrigin } from "../ui/single-letter.tsx";
 import { useWayBack } from "../ui/way-back.tsx";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
@@ -34,7 +35,11 @@ export function ProducePanel({ topic }: { topic: TopicRef }): ReactNode {
         <Loaded answer={copy} what="The message">
           {(message) =>
             message === null ? (
-              <Forms topic={topic} versions={versions} copy={null} />
+              copied === "" ? (
+                <Forms topic={topic} versions={versions} copy={null} />
+              ) : (
+                <Notice title={`Message ${copied} is not stored, so it cannot be sent again`} />
+              )
             ) : (
               <CopyForms key={message.id} topic={topic} versions={versions} copy={message} />
             )

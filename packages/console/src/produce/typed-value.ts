@@ -1,4 +1,5 @@
-import { type AvroType, encodeAvro, isJsonObject, type Json, typesIn } from "@pulsewire/schemas";
+import { type AvroType, branchesOf, checkField, type Format, isJsonObject, type Json } from "@pulsewire/schemas";
+import { firstValue } from "./first-value.ts";
 
 /** The text of a field that the user has changed, and how to read it. */
 export class Typed {
@@ -30,12 +31,18 @@ export function parsedValue(value: Edited): Json {
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, parsedValue(part)]));
 }
 
+/** Returns a value with exactly the fields of a type, which are those that the form shows. */
+export function fittedTo(type: AvroType, value: Edited): Edited {
+  const [record, other] = branchesOf(type).filter(({ kind }) => kind !== "null");
+  if (record?.kind !== "record" || other !== undefined || !isRecord(value)) return value;
+  const all = { ...(firstValue(record) as EditedRecord), ...value };
+  return Object.fromEntries(record.fields.map(({ name, type }) => [name, fittedTo(type, all[name] ?? null)]));
+}
+
 /** Returns why a text does not fit its field. */
-export function mistakeIn({ text, parse }: Typed, name: string, type: AvroType, isAvro: boolean): string | undefined {
+export function mistakeIn({ text, parse }: Typed, name: string, type: AvroType, format: Format): string | undefined {
   try {
-    const value = parse(text);
-    // A JSON schema has its own rules for bytes and records, which the topic's codec checks when the form is sent.
-    if (isAvro || ![...typesIn(type)].some(({ kind }) => /bytes|fixed|record/.test(kind))) encodeAvro(type, value);
+    checkField(name, type, parse(text), format);
     return undefined;
   } catch (error) {
     const { message } = error as Error;

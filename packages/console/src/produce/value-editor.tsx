@@ -1,9 +1,9 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
-import { type AvroType, indentedJson, parseWrittenJson } from "@pulsewire/schemas";
+import { type AvroType, dialectOfDefinition, indentedJson, parseWrittenJson } from "@pulsewire/schemas";
 import { type ReactNode, useRef } from "react";
 import { CheckField, TextField } from "../ui/fields.tsx";
 import { JsonEditor, mistakeInJson } from "../ui/json-editor.tsx";
-import { type Edited, parsedValue } from "./typed-value.ts";
+import { type Edited, fittedTo, parsedValue } from "./typed-value.ts";
 import { ValueForm } from "./value-form.tsx";
 
 /** A value as the user has written it: as one text, or in fields. */
@@ -12,6 +12,13 @@ export type Draft = { readonly text: string } | { readonly fields: Edited };
 /** Returns the text of a value. Throws if a field has a mistake. */
 export function writtenText(draft: Draft): string {
   return "text" in draft ? draft.text : indentedJson(parsedValue(draft.fields));
+}
+
+/** Returns a draft for a new version of the schema. A text that is no JSON stays as it is. */
+export function fittedDraft(type: AvroType, draft: Draft): Draft {
+  if ("fields" in draft) return { fields: fittedTo(type, draft.fields) };
+  const text = draft.text || "{}";
+  return mistakeInJson(text) === undefined ? { fields: fittedTo(type, parseWrittenJson(text)) } : draft;
 }
 
 interface ValueEditorProps {
@@ -66,7 +73,7 @@ export function ValueEditor(props: ValueEditorProps): ReactNode {
         <div className="columns">
           <ValueForm
             type={definition}
-            isAvro={schema?.type === "AVRO"}
+            format={schema?.type === "JSON" ? dialectOfDefinition(schema.data, schema.properties) : "avro"}
             label=""
             value={"text" in draft ? parseWrittenJson(draft.text) : draft.fields}
             onChange={(fields) => onChange({ fields })}

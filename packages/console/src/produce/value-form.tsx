@@ -1,4 +1,4 @@
-import { type AvroRecord, type AvroType, type Json, jsonText, parseWrittenJson } from "@pulsewire/schemas";
+import { type AvroRecord, type AvroType, type Format, type Json, jsonText, parseWrittenJson } from "@pulsewire/schemas";
 import { scalarIn } from "@pulsewire/workbench/messages/typed-scalar";
 import { type ReactNode, useState } from "react";
 import { CheckField, SelectField, TextField } from "../ui/fields.tsx";
@@ -8,7 +8,7 @@ import { type Edited, isRecord, mistakeIn, Typed } from "./typed-value.ts";
 
 interface ValueFormProps {
   type: AvroType;
-  isAvro: boolean;
+  format: Format;
   label: string;
   value: Edited | undefined;
   onChange: (value: Edited) => void;
@@ -30,29 +30,29 @@ export function ValueForm(props: ValueFormProps): ReactNode {
 }
 
 /** The text of a simple value, or the JSON of a value that has no fields of its own. */
-function Text({ type, isAvro, label, value, onChange, isJson }: ValueFormProps & { isJson: boolean }): ReactNode {
+function Text({ type, format, label, value, onChange, isJson }: ValueFormProps & { isJson: boolean }): ReactNode {
   const parse = isJson ? parseWrittenJson : (text: string): Json => scalarIn(type, text);
   const untouched = (own: Json | undefined): string =>
     own === undefined ? "" : isJson || (typeof own !== "string" && own !== null) ? jsonText(own) : (own ?? "");
   return (
     <TextField
       label={isJson ? `${label} (JSON)` : label}
-      hint={fieldHint(type, isAvro)}
+      hint={fieldHint(type, format === "avro")}
       rows={isJson ? 2 : undefined}
       value={value instanceof Typed ? value.text : untouched(value as Json | undefined)}
-      mistake={value instanceof Typed ? mistakeIn(value, label, type, isAvro) : undefined}
+      mistake={value instanceof Typed ? mistakeIn(value, label, type, format) : undefined}
       onChange={(text) => onChange(new Typed(text, parse))}
     />
   );
 }
 
-function Fields({ isAvro, label, value, onChange, record }: ValueFormProps & { record: AvroRecord }): ReactNode {
+function Fields({ format, label, value, onChange, record }: ValueFormProps & { record: AvroRecord }): ReactNode {
   const given = isRecord(value) ? value : undefined;
   const fields = record.fields.map((field) => (
     <ValueForm
       key={field.name}
       type={field.type}
-      isAvro={isAvro}
+      format={format}
       label={field.name}
       value={given?.[field.name]}
       onChange={(next) => onChange({ ...given, [field.name]: next })}
@@ -78,7 +78,7 @@ function Optional({ options, ...props }: ValueFormProps & { options: readonly Av
   return (
     <div className="field">
       <CheckField isChecked={isSet} onChange={() => onChange(isSet ? null : firstValue(only))}>
-        {isSet ? "Set" : `${label} is not set`}
+        Set {label}
       </CheckField>
       {isSet && <ValueForm {...props} type={only} />}
     </div>

@@ -101,9 +101,10 @@ function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | unde
     null,
     2,
   );
-  const question = mistake ? undefined : uploadQuestion(topic, [new File([file], FILE)], { main: FILE }, file);
-  const [checked, setChecked] = useState<string>();
-  const verdict = usePreview(checked === file ? question : undefined);
+  const [checked, setChecked] = useState<{ file: string; atMs: number }>();
+  const inputs = [file, latest?.version, checked?.atMs];
+  const question = mistake ? undefined : uploadQuestion(topic, [new File([file], FILE)], { main: FILE }, inputs);
+  const verdict = usePreview(checked?.file === file ? question : undefined);
   return (
     <section className="card" aria-label="Try a new version">
       <header>
@@ -113,7 +114,7 @@ function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | unde
       <div className="form">
         {hasDefinition && <JsonEditor label="Definition" value={text} mistake={mistake} onChange={setText} />}
         <div className="row">
-          <button type="button" className="main" onClick={() => setChecked(file)}>
+          <button type="button" className="main" onClick={() => setChecked({ file, atMs: Date.now() })}>
             Check compatibility
           </button>
           <DialogButton dialog={(close) => <RegisterDialog question={question} onClose={close} />}>
@@ -123,7 +124,7 @@ function Trial({ topic, latest }: { topic: TopicRef; latest: StoredSchema | unde
             Save as {FILE}
           </button>
         </div>
-        {checked === file && <p role="status">{verdict.text}</p>}
+        {checked?.file === file && <p role="status">{verdict.text}</p>}
         <Command args={uploadCommand(topic, { main: FILE })} />
       </div>
     </section>

@@ -18,6 +18,7 @@ interface FormProps {
 
 /** A form. The browser does not send it while a field has a mistake, and moves the focus there. */
 export function Form({ action, task, verb, title = verb, isLoss = false, buttons, children }: FormProps): ReactNode {
+  const { dismiss } = action;
   const send = (event: FormEvent): void => {
     event.preventDefault();
     if (task !== undefined) action.start(title, task);
@@ -28,7 +29,7 @@ export function Form({ action, task, verb, title = verb, isLoss = false, buttons
     if (event.key === "Enter" && (isGuarded || (isLoss && event.repeat))) event.preventDefault();
   };
   return (
-    <form className="form" onSubmit={send} onInput={action.dismiss} onKeyDown={guardEnter}>
+    <form className="form" onSubmit={send} onInput={dismiss} onInvalidCapture={dismiss} onKeyDown={guardEnter}>
       {children}
       <div className="row">
         <button

@@ -27,7 +27,7 @@ export interface Action {
   readonly run: Run | undefined;
   /** Has no effect while a run is in progress. */
   start(title: string, task: Task): void;
-  /** Removes a failed or stopped run, because the user has seen it and moved on. */
+  /** Removes a run that has ended, because the user has seen it and moved on. */
   dismiss(): void;
 }
 
@@ -78,7 +78,7 @@ export function useAction(onDone?: () => void): Action {
     run,
     start: (title, task) => own.run?.state !== "running" && void start(title, task),
     dismiss() {
-      if (own.run?.state !== "failed" && own.run?.state !== "stopped") return;
+      if (own.run?.state === "running") return;
       own.run = undefined;
       setRun(undefined);
     },
