@@ -1,8 +1,9 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
 import { counted, formatCount } from "@pulsewire/runtime/units";
-import { fromJsonLines, importLines, type NumberedLine } from "@pulsewire/workbench/messages/import-lines";
+import { checkLines, fromJsonLines, importLines, type NumberedLine } from "@pulsewire/workbench/messages/import-lines";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { type ReactNode, useId, useState } from "react";
+import { type ReactNode, useId, useRef, useState } from "react";
+import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { type Task, useAction } from "../cluster/access/use-action.ts";
 import { FileInput } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
@@ -15,16 +16,23 @@ function isBare({ line }: NumberedLine): boolean {
 export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredSchema | undefined }): ReactNode {
   const id = useId();
   const action = useAction();
-  const [file, setFile] = useState<{ messages?: NumberedLine[]; unknown?: Set<string>; mistake?: string }>({});
-  const { messages, unknown, mistake } = file;
+  const cluster = useCluster();
+  const [file, setFile] = useState<{ messages?: NumberedLine[]; warnings?: string[]; mistake?: string }>({});
+  const { messages, warnings, mistake } = file;
+  const latest = useRef<File>(undefined);
   const read = async (chosen: File | undefined): Promise<void> => {
+    latest.current = chosen;
+    action.dismiss();
     setFile({});
     if (chosen === undefined) return;
     try {
-      const [bytes, names] = [await chosen.bytes(), new Set<string>()];
-      setFile({ messages: fromJsonLines(bytes, chosen.name, (name) => names.add(name)), unknown: names });
+      const names = new Set<string>();
+      const lines = fromJsonLines(await chosen.bytes(), chosen.name, (name) => names.add(name));
+      const notes = await checkLines(cluster, topic, lines);
+      if (names.size > 0) notes.push(`These members are ignored: ${[...names].slice(0, 20).join(", ")}`);
+      if (latest.current === chosen) setFile({ messages: lines, warnings: notes });
     } catch (error) {
-      setFile({ mistake: (error as Error).message });
+      if (latest.current === chosen) setFile({ mistake: (error as Error).message });
     }
   };
   const total = counted(messages?.length ?? 0, "message");
@@ -56,9 +64,7 @@ export function ImportCard({ topic, schema }: { topic: TopicRef; schema: StoredS
           onChange={([chosen]) => void read(chosen)}
         />
         {mistake !== undefined && <p className="bad">{mistake}</p>}
-        {unknown?.size ? (
-          <p className="warn">These members are ignored: {[...unknown].slice(0, 20).join(", ")}</p>
-        ) : null}
+        {warnings?.length ? <p className="warn">{warnings.join(" ")}</p> : null}
         {schema !== undefined && schema.version > 0 && messages?.some(isBare) && (
           <p className="warn">
             Payloads without a schema are sent as version {schema.version}. Import only payloads of this version.

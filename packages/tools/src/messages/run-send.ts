@@ -15,6 +15,7 @@ import { type OpenCluster, withCluster } from "../target/open-cluster.ts";
 import type { TargetOptions } from "../target/target-options.ts";
 import { INTERRUPTED, Interruption } from "../terminal/interruption.ts";
 import { Progress } from "../terminal/progress.ts";
+import { failureAfterNewSchema } from "./file-check.ts";
 import { countOf, invalid } from "./option-values.ts";
 import { Pace } from "./pace.ts";
 import { openInput, type SendInput } from "./send-input.ts";
@@ -64,6 +65,8 @@ export async function runSend(
       `${counted(sender.confirmed, "message")} ${sender.confirmed === 1 ? "was" : "were"} sent`;
     let failed: SendFailure | undefined;
     try {
+      const { file } = options;
+      if (isJson && file && input.kind === "lines") failed = await failureAfterNewSchema(cluster, sender, file, stdin);
       const encoder = await LineEncoder.open(cluster, sender, notify);
       const isLiteral = options.lines === true;
       const sending = new Sending({ input, isJson, isLiteral, encoder, additions, copies, pace, sender, notify });
@@ -77,7 +80,7 @@ export async function runSend(
         unfinished: () =>
           `${sent()}${sender.pending === 0 ? "" : `, and the broker may still store ${sender.pending} more`}.`,
       });
-      failed = await sending.run();
+      failed ??= await sending.run();
     } finally {
       progress[Symbol.dispose]();
     }

@@ -2,6 +2,7 @@ import type { Cluster } from "../cluster.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
 import { LineEncoder } from "./line-encoder.ts";
 import { type MessageLine, parseLine } from "./line-parser.ts";
+import type { OutgoingMessage } from "./outgoing.ts";
 import { isBlank, TextLines } from "./text-lines.ts";
 import { TopicSender } from "./topic-sender.ts";
 
@@ -21,7 +22,7 @@ export function fromJsonLines(file: Uint8Array, name: string, onUnknown?: (name:
     try {
       return isBlank(text) ? [] : parseLine(text as string, onUnknown).map((line) => ({ number: index + 1, line }));
     } catch (error) {
-      throw new TypeError(`Line ${index + 1}: ${(error as Error).message}`);
+      throw atLine(index + 1, error);
     }
   });
 }
@@ -36,9 +37,25 @@ export interface ImportOptions {
 /** Number of messages between two reports of the progress. */
 const PROGRESS_STEP = 500;
 
+/** Changes nothing, and resolves with sentences on what an import does with schemas. Rejects with the first invalid line. */
+export async function checkLines(cluster: Cluster, topic: TopicRef, lines: readonly NumberedLine[]): Promise<string[]> {
+  const notices: string[] = [];
+  await using sender = await TopicSender.open(cluster, topic.name);
+  const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
+  encoder.wouldRegister = [];
+  await encodeAll(encoder, lines);
+  const types = encoder.wouldRegister.map(({ type }) => type);
+  if (types.length === 0) return notices;
+  const schemas = types.length === 1 ? `the ${types[0]} schema` : `${types.length} schemas`;
+  return [
+    `The import registers ${schemas} of the lines. Clients with an incompatible schema are rejected from then on.`,
+    ...notices,
+  ];
+}
+
 /**
- * Sends the messages of a file in order, and resolves with their number and with notices about their schemas. Rejects with
- * an error that names the line. Sends nothing if a value does not fit.
+ * Sends the messages of a file in order, and resolves with their number and with notices about their schemas. Changes
+ * nothing if a line is invalid. Rejects with an error that names the line, and says what was sent and registered.
  */
 export async function importLines(
   cluster: Cluster,
@@ -46,33 +63,44 @@ export async function importLines(
   lines: readonly NumberedLine[],
   { signal, onProgress }: ImportOptions = {},
 ): Promise<{ sent: number; notices: string[] }> {
+  await checkLines(cluster, topic, lines);
   const notices: string[] = [];
+  if (signal?.aborted) return { sent: 0, notices };
   await using sender = await TopicSender.open(cluster, topic.name);
-  const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
-  const failed = (number: number, cause: unknown): Error => {
+  try {
+    const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
+    for (const [index, message] of (await encodeAll(encoder, lines)).entries()) {
+      if (index % PROGRESS_STEP === 0) {
+        await sender.settled();
+        onProgress?.(sender.confirmed);
+      }
+      if (sender.failure !== undefined || signal?.aborted) break;
+      await sender.send(message, lines[index]?.number ?? 0);
+    }
+    await sender.settled();
+    onProgress?.(sender.confirmed);
+    if (sender.failure !== undefined) throw atLine(sender.failure.number, sender.failure.error);
+    return { sent: sender.confirmed, notices };
+  } catch (cause) {
     // Later messages are already on their way when one fails.
-    const later = sender.confirmed - lines.filter((line) => line.number < number).length;
-    const sent = `Sent messages: ${sender.confirmed}${later > 0 ? `, including ${later} after the failed one` : ""}`;
-    return new Error(`Line ${number}: ${(cause as Error).message}. ${sent}`, { cause });
-  };
-  const messages = [];
+    const later = sender.confirmed - lines.filter(({ number }) => number < (sender.failure?.number ?? Infinity)).length;
+    const sent = `Sent messages: ${sender.confirmed}${later > 0 ? `, including ${later} after the failed one` : ""}.`;
+    throw new Error([`${(cause as Error).message}.`, sent, ...notices].join(" "), { cause });
+  }
+}
+
+async function encodeAll(encoder: LineEncoder, lines: readonly NumberedLine[]): Promise<OutgoingMessage[]> {
+  const messages: OutgoingMessage[] = [];
   for (const { number, line } of lines) {
     try {
-      messages.push({ number, message: await encoder.encode(line) });
+      messages.push(await encoder.encode(line));
     } catch (error) {
-      throw failed(number, error);
+      throw atLine(number, error);
     }
   }
-  for (const [index, { number, message }] of messages.entries()) {
-    if (index % PROGRESS_STEP === 0) {
-      await sender.settled();
-      onProgress?.(sender.confirmed);
-    }
-    if (sender.failure !== undefined || signal?.aborted) break;
-    await sender.send(message, number);
-  }
-  await sender.settled();
-  onProgress?.(sender.confirmed);
-  if (sender.failure !== undefined) throw failed(sender.failure.number, sender.failure.error);
-  return { sent: sender.confirmed, notices };
+  return messages;
+}
+
+function atLine(number: number, cause: unknown): TypeError {
+  return new TypeError(`Line ${number}: ${(cause as Error).message}`, { cause });
 }

@@ -1,7 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/client";
 import type { Cluster } from "../cluster.ts";
-import { schemasOf } from "../topics/schemas.ts";
-import { parseTopic } from "../topics/topic-name.ts";
+import { schemasOf, versionOf } from "../topics/schemas.ts";
+import { parseTopic, wholeName } from "../topics/topic-name.ts";
 import { fromUtf8, toUtf8 } from "./bytes.ts";
 import { type MessageLine, valueSource } from "./line-parser.ts";
 import { describedSchema, type LineSchema, schemaHash, schemaInfoOf, UNKNOWN_TYPE } from "./line-schema.ts";
@@ -9,7 +9,14 @@ import { convertPayload, decodedBy, encodeValue, isValueOfPayload } from "./line
 import type { OutgoingMessage } from "./outgoing.ts";
 import type { TextLine } from "./text-lines.ts";
 import type { TopicSender } from "./topic-sender.ts";
-import { type Encoded, loadCodec, type ValueCodec } from "./value-codec.ts";
+import {
+  type CodecLibraries,
+  codecOf,
+  type Encoded,
+  loadCodec,
+  loadCodecLibraries,
+  type ValueCodec,
+} from "./value-codec.ts";
 
 /** How the lines with one schema get into the topic. */
 interface Route {
@@ -34,24 +41,19 @@ export class LineEncoder {
   readonly #notify: (notice: string) => void;
   /** The routes by the hash, or else the type and definition, of a schema. */
   readonly #routes = new Map<string, Route>();
+  /** If set, the encoder only checks lines. It registers no schema, and adds those that it would register. */
+  wouldRegister: SchemaInfo[] | undefined;
 
   /** @param notify Called with a sentence if the topic gets a new schema, or if payloads change. */
   static async open(cluster: Cluster, sender: TopicSender, notify: (notice: string) => void): Promise<LineEncoder> {
-    const plain = { source: await loadCodec(undefined), kept: undefined };
-    return new LineEncoder(cluster, sender, await loadCodec(sender.schema), plain, notify);
+    return new LineEncoder(cluster, sender, await loadCodecLibraries([sender.schema]), notify);
   }
 
-  private constructor(
-    cluster: Cluster,
-    sender: TopicSender,
-    target: ValueCodec,
-    plain: Route,
-    notify: (notice: string) => void,
-  ) {
+  private constructor(cluster: Cluster, sender: TopicSender, code: CodecLibraries, notify: (notice: string) => void) {
     this.#cluster = cluster;
     this.#sender = sender;
-    this.#target = target;
-    this.#plain = plain;
+    this.#target = codecOf(sender.schema, code);
+    this.#plain = { source: codecOf(undefined, code), kept: undefined };
     this.#notify = notify;
   }
 
@@ -72,7 +74,7 @@ export class LineEncoder {
     const known = this.#routes.get(name);
     const isNowDefined = known?.source === undefined && schema.definition !== undefined;
     if (known !== undefined && !isNowDefined) return this.#messageOf(line, known);
-    return this.#routeOf(schema, line.topic).then((route) => {
+    return this.#routeOf(schema, line).then((route) => {
       this.#routes.set(name, route);
       const message = this.#messageOf(line, route);
       if (route.reason !== undefined)
@@ -86,10 +88,10 @@ export class LineEncoder {
     return schema === undefined ? "no schema" : `the topic's ${schema.type} schema`;
   }
 
-  async #routeOf(described: LineSchema, origin: string | undefined): Promise<Route> {
+  async #routeOf(described: LineSchema, line: MessageLine): Promise<Route> {
     const { schema: latest, topic } = this.#sender;
     const { type, hash } = described;
-    const info = describedSchema(described) ?? (await this.#find(hash, origin));
+    const info = describedSchema(described) ?? (await this.#find(hash, line.topic));
     if (info === undefined) {
       const reason =
         type === UNKNOWN_TYPE
@@ -99,14 +101,38 @@ export class LineEncoder {
     }
     if (latest !== undefined && schemaHash(info) === schemaHash(latest)) return { source: this.#target, kept: latest };
     const source = await loadCodec(info);
-    const { before, after, refusal } = await this.#sender.register(info);
-    if (refusal !== undefined) {
-      return { source, kept: undefined, reason: `The topic does not accept the ${type} schema of the lines` };
+    const accepted = { source, kept: info };
+    const refused = { source, kept: undefined, reason: `The topic does not accept the ${type} schema of the lines` };
+    if (this.wouldRegister !== undefined) {
+      const outcome = await this.#outcomeOf(info);
+      if (outcome === "new") this.wouldRegister.push(info);
+      return outcome === "refused" ? refused : accepted;
     }
+    try {
+      this.#payloadOf(line, accepted);
+    } catch (error) {
+      // An invalid line must not register its schema.
+      if ((await this.#outcomeOf(info)) === "refused") return refused;
+      throw error;
+    }
+    const { before, after, refusal } = await this.#sender.register(info);
+    if (refusal !== undefined) return refused;
     if ((before && schemaHash(before)) !== (after && schemaHash(after))) {
       this.#notify(`Registered the ${type} schema of the lines as the latest schema of ${topic}.`);
     }
-    return { source, kept: info };
+    return accepted;
+  }
+
+  /** Asks what the topic would do with a schema. The schema counts as new if the admin API cannot tell. */
+  async #outcomeOf({ type, schema, properties }: SchemaInfo): Promise<"new" | "known" | "refused"> {
+    const { schema: latest, topic: name } = this.#sender;
+    // The admin API takes a KEY_VALUE schema in another form.
+    if (latest === undefined || type === "KEY_VALUE") return "new";
+    const body = { type, schema: fromUtf8(schema) ?? "", properties };
+    if ((await versionOf(this.#cluster, { name }, body).catch(() => undefined)) !== undefined) return "known";
+    return (await this.#cluster.admin.schemas.isCompatible(wholeName(name), body).catch(() => true))
+      ? "new"
+      : "refused";
   }
 
   /** Looks for a definition in the target and the origin of a line, because a filter can drop the line that has it. */

@@ -2,9 +2,10 @@ import { shortened } from "@pulsewire/schemas";
 import { fromBase64 } from "./bytes.ts";
 import { compact, compareJson, itemsOf, memberOf } from "./json-source.ts";
 import type { LineSchema } from "./line-schema.ts";
+import type { OutgoingMessage } from "./outgoing.ts";
 
 /** A message as a line describes it. It has a value, a payload, or both. */
-export interface MessageLine {
+export interface MessageLine extends Omit<OutgoingMessage, "data" | "schema"> {
   /** The source of the member `value`. Undefined if it is missing or a string. */
   readonly json?: string | undefined;
   /** The member `value` if it is a string. */
@@ -16,12 +17,6 @@ export interface MessageLine {
   readonly notation: "logical" | "raw" | "unknown";
   /** The topic that the message is from. */
   readonly topic?: string | undefined;
-  readonly key?: string | Uint8Array | undefined;
-  readonly orderingKey?: Uint8Array | undefined;
-  readonly properties?: Readonly<Record<string, string>> | undefined;
-  readonly eventTime?: number | undefined;
-  readonly deliverAfterMs?: number | undefined;
-  readonly deliverAt?: number | undefined;
 }
 
 type Members = Readonly<Record<string, unknown>>;

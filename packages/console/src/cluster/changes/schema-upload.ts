@@ -1,5 +1,4 @@
 /** Reads a schema from the files that a user has chosen, as `pulsewire schema upload` reads them from a disk. */
-import { encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
 import { decodeText } from "@pulsewire/runtime/decode-text";
 import { conflictsOf } from "@pulsewire/workbench/schemas/conflicts";
 import {
@@ -12,7 +11,7 @@ import {
   unfitDefault,
 } from "@pulsewire/workbench/schemas/definition";
 import { type JsonSchemaOptions, JsonSchemas } from "@pulsewire/workbench/schemas/json-schemas";
-import { schemasOf } from "@pulsewire/workbench/topics/schemas";
+import { schemasOf, versionOf } from "@pulsewire/workbench/topics/schemas";
 import { type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { Cluster } from "../access/cluster.ts";
@@ -87,15 +86,6 @@ export async function planUpload(
   const isCompatible = await cluster.admin.schemas.isCompatible(wholeName(topic.name), definition);
   if (isCompatible) return { definition, outcome: "next" };
   return { definition, outcome: "incompatible", reasons: conflictsOf(definition, versions) };
-}
-
-async function versionOf({ admin }: Cluster, { name }: TopicRef, body: Definition): Promise<number | undefined> {
-  const path = `/admin/v2/schemas/${encodeTopicWithoutDomain(wholeName(name))}/version`;
-  const answer = await admin.request<{ version: number }>("POST", path, { body }).catch((error) => {
-    // The cluster fails for an invalid definition. The test of its compatibility reports that with a better reason.
-    if (![404, 422, 500].includes(error.status)) throw error;
-  });
-  return answer === undefined || answer.version < 0 ? undefined : answer.version;
 }
 
 /** Returns the arguments of the command that uploads a file from the working directory. */
