@@ -41,3 +41,6 @@ export function isSystemTopic(name: string): boolean {
 export function isTransactionLog(name: string): boolean {
   return OF_COORDINATORS.test(name);
 }
+
+/** An internal option of a reader that only looks at a topic. It never creates the topic, also not when it reconnects. */
+export const EXISTING_TOPIC: unique symbol = /* @__PURE__ */ Symbol.for("pulsewire.existingTopic");

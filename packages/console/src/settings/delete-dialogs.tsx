@@ -1,11 +1,13 @@
 import { counted, formatBytes } from "@pulsewire/runtime/units";
 import { isScalable } from "@pulsewire/workbench/topics/contents";
 import { type DeletionLoss, deletionLoss } from "@pulsewire/workbench/topics/loss";
+import { isViewer } from "@pulsewire/workbench/topics/own-subscriptions";
 import { schemasOf } from "@pulsewire/workbench/topics/schemas";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
 import { problemOf } from "../cluster/access/problem.ts";
+import type { Task } from "../cluster/access/use-action.ts";
 import { type Effect, usePreview } from "../cluster/access/use-preview.ts";
 import { partsOf, usersTopics } from "../cluster/changes/examined-topics.ts";
 import { brokerSettings } from "../cluster/changes/policies.ts";
@@ -47,7 +49,16 @@ interface DeleteTopicProps {
 export function DeleteTopicDialog({ topic, partitions, onClose }: DeleteTopicProps): ReactNode {
   const [isForced, setForced] = useState(false);
   const openView = useOpenView();
-  const change = deleteTopic(topic, partitions, isForced);
+  const plain = deleteTopic(topic, partitions, isForced);
+  const run: Task["run"] = (cluster, ...rest) =>
+    plain.run(cluster, ...rest).catch(async (error) => {
+      // The broker also refuses because of a console that only shows the messages.
+      const parts = /(active|connected) producers/.test(error.reason) ? await partsOf(cluster, [topic]) : [];
+      const isViewed = parts.some(({ stats }) => Object.keys(stats.subscriptions).some(isViewer));
+      if (!isViewed || deletionLoss(parts).hasClients) throw error;
+      await deleteTopic(topic, partitions, true).run(cluster, ...rest);
+    });
+  const change = { ...plain, run };
   const preview = usePreview({
     unchecked: change,
     read: async (cluster) => ({

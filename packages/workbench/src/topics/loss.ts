@@ -3,6 +3,7 @@ import type { BacklogQuota, InternalStats, PulsarAdmin, RetentionPolicies } from
 import { each } from "../admin/requests.ts";
 import { bytesOf, isScalable, type LoggedPart, sumOf } from "./contents.ts";
 import { entriesBefore } from "./entries-before.ts";
+import { withoutViewers } from "./own-subscriptions.ts";
 import { cursorOf, entriesIn, entriesOf, ledgerSizes, openRuns, type Run } from "./positions.ts";
 import { compactedOf, offloadedOf } from "./stored-data.ts";
 import { readersIn, subscriptionsIn } from "./subscriptions.ts";
@@ -25,12 +26,13 @@ export interface DeletionLoss {
   readonly subscriptions: number;
   /** The unacknowledged entries. An entry counts once for each subscription. */
   readonly backlog: number;
-  /** Whether producers, consumers or readers are connected. */
+  /** Whether producers, consumers or readers are connected, apart from a console that shows messages. */
   readonly hasClients: boolean;
 }
 
 /** Returns what the deletion of one or more topics drops. */
-export function deletionLoss(parts: readonly LoggedPart[]): DeletionLoss {
+export function deletionLoss(all: readonly LoggedPart[]): DeletionLoss {
+  const parts = all.map((part) => ({ ...part, stats: withoutViewers(part.stats) }));
   const subscriptions = parts.flatMap(({ name, stats }) =>
     [...subscriptionsIn(stats).keys()].map((own) => JSON.stringify([wholeName(name), own])),
   );

@@ -1,7 +1,7 @@
 import type { PartitionedTopicStats, TopicStats } from "@pulsewire/client/admin";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
 import type { LetterCount } from "@pulsewire/workbench/letters/open-letters";
-import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
+import { withoutViewers } from "@pulsewire/workbench/topics/own-subscriptions";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { isLetterTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
@@ -43,10 +43,7 @@ export async function statsOf(
   const stats = isPartitioned
     ? await admin.topics.partitionedStats(name, { perPartition: false, signal })
     : await admin.topics.stats(name, { signal });
-  const own = Object.entries(stats.subscriptions).filter(
-    ([subscription]) => subscription === RETURNED || !subscription.startsWith(CONSOLE_SUBSCRIPTION),
-  );
-  return { ...stats, subscriptions: Object.fromEntries(own) };
+  return withoutViewers(stats);
 }
 
 function sampleOf(stats: TopicStats): TopicSample {

@@ -52,7 +52,7 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
     initialPosition: CommandSubscribeInitialPosition[a.initialPosition ?? o.initialPosition],
     replicateSubscriptionState: o.replicateSubscriptionState ? true : undefined,
     // Do not recreate a deleted topic that matched a pattern.
-    forceTopicCreation: o.topicsPattern === undefined,
+    forceTopicCreation: o.topicsPattern === undefined && !o.needsTopic,
     keySharedMeta: keySharedMeta(o),
     subscriptionProperties: pairs(o.subscriptionProperties),
     consumerEpoch: a.consumerEpoch,
