@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseDate, parseDuration, parseSeconds } from "./times.ts";
+import { parseDate, parseDuration, parseSeconds, parseTime } from "./times.ts";
 
 it.each([
   ["500ms", 500, 0.5],
@@ -31,5 +31,12 @@ it.each(["10", "2026", "2026-02-30", "2026-13-01", "2026/02/30", "4/31/2026", "F
   "rejects the date %s",
   (text) => {
     expect(parseDate(text)).toBeUndefined();
+  },
+);
+
+it.each(["24:00", "14:60", "14:18:60", "14:1", "15:204", "2027-01-08 25:00", "2027-02-30"])(
+  "rejects the time %s",
+  (text) => {
+    expect(parseTime(text, 0)).toBeUndefined();
   },
 );

@@ -13,6 +13,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 const ISO_DAY = /^(?:\d{4}|[-+]\d{6})-\d\d-\d\d(?=$|[T ]\d|Z$)/i;
 /** A date with a day, a month and a year that is not ISO, such as `2026/12/20` or `Dec 20, 2026`. Captures the day. */
 const OTHER_DAY = /^\d{4}\/\d\d?\/(\d\d?)|^\d\d?\/(\d\d?)\/\d{4}|(?:(\d\d?) [a-z]{3,9}|[a-z]{3,9} (\d\d?)),? \d{4}/i;
+const TIME_OF_DAY = /^([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:\.(\d{1,3})\d*)?)?$/;
 
 /** Parses a duration such as `10m`, `1.5h` or `2w`, and returns it in ms. Returns undefined for other texts. */
 export function parseDuration(text: string): number | undefined {
@@ -43,9 +44,15 @@ function hasExistingDay(text: string): boolean {
   return other !== undefined && new Date(other).getDate() === Number(days.find(Boolean));
 }
 
-/** Parses a duration before now, a whole date, or ms since 1970. Returns undefined for other texts. */
+/**
+ * Parses a duration before now, a time of today, a whole date, or ms since 1970. A text without a zone is local, as in the
+ * lists of messages. Returns undefined for other texts.
+ */
 export function parseTime(text: string, nowMs: number): number | undefined {
   const durationMs = parseDuration(text);
   if (durationMs !== undefined) return nowMs - durationMs;
-  return /^\d{13}$/.test(text) ? Number(text) : parseDate(text);
+  if (/^\d{13}$/.test(text)) return Number(text);
+  const [, hours, minutes, seconds = 0, ms = ""] = TIME_OF_DAY.exec(text) ?? [];
+  if (hours === undefined) return parseDate(text.replace(/^\d{4}-\d\d-\d\d$/, "$&T00:00"));
+  return new Date(nowMs).setHours(Number(hours), Number(minutes), Number(seconds), Number(ms.padEnd(3, "0")));
 }

@@ -1,6 +1,7 @@
 import { formatBytes, formatCount } from "@pulsewire/runtime/units";
 import { toJsonLines } from "@pulsewire/workbench/messages/line-writer";
-import { hasId, type SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import { hasId } from "@pulsewire/workbench/messages/written-id";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useEffect, useState } from "react";
 import { problemOf } from "../cluster/access/problem.ts";
@@ -15,13 +16,15 @@ import { Loading, Notice } from "../ui/notice.tsx";
 import { lineOf } from "../ui/payload.tsx";
 import { topicView, useViewState, useWholeViewState, ViewLink, type ViewState } from "../views/view-state.tsx";
 import { MessageDetail } from "./message-detail.tsx";
-import { useStart } from "./start-choice.tsx";
+import { nextPage, useStart } from "./start-choice.tsx";
 import { useStateColumn } from "./state-column.tsx";
 import { useFeed } from "./use-feed.ts";
 
 /** Number of stored entries to read at first, without and with a filter. */
 const BACK = 200;
 const FILTERED_BACK = 10_000;
+
+const INVALID_FILTER = { mistake: "Correct the filter to see messages" };
 
 /** The messages of a topic, from its end or from a chosen start. Reading them consumes nothing. */
 export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
@@ -31,7 +34,8 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   const [isPaused, setPaused] = useState(false);
   const { filter, problem } = useFilter(useSettled(filterText, 400), topic);
   const entriesBack = Number(backText) || (filterText.trim() === "" ? BACK : FILTERED_BACK);
-  const { reading, choice } = useStart(topic, entriesBack);
+  const { reading: chosen, choice } = useStart(topic, entriesBack);
+  const reading = problem === undefined ? chosen : INVALID_FILTER;
   // biome-ignore lint/correctness/useExhaustiveDependencies: Another start or filter ends the pause.
   useEffect(() => setPaused(false), [reading, filter]);
   const state = useFeed({ topic, matches: filter.matches, reading, isPaused });
@@ -39,7 +43,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   const isForward = "start" in reading && reading.start.kind !== "newest";
   const oldestFirst = isForward ? state.messages : [...state.messages].reverse();
   const warning = filter.warning("message so far");
-  const message = state.messages.find((candidate) => hasId(candidate, selected));
+  const message = oldestFirst.find((candidate) => hasId(candidate, selected));
   return (
     <div className={selected === "" ? "" : "split"}>
       <section className="card" aria-label="Messages">
@@ -73,14 +77,14 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
             topic={topic}
             state={state}
             stateColumn={states.column}
-            selected={selected}
+            selected={message?.id ?? selected}
             isFiltered={filterText.trim() !== ""}
             isForward={isForward}
           />
         )}
-        {state.next !== undefined && (
+        {state.hasLater && "start" in reading && (
           <p className="row foot">
-            <ChangedView topic={topic} change={{ start: "at", at: state.next }} className="button">
+            <ChangedView topic={topic} change={nextPage(reading, state.messages)} className="button">
               Show later messages
             </ChangedView>
             <span className="soft">
@@ -138,7 +142,7 @@ function Messages({
         columns={columns}
         rows={messages}
         keyOf={({ id }) => id}
-        isCurrent={(message) => hasId(message, selected)}
+        isCurrent={({ id }) => id === selected}
       />
     );
   }

@@ -289,3 +289,38 @@ test.each([{ content: { kind: "encrypted" } }, { problem: "truncated" }])(
     expect(filters.map((text) => matches(text, message("x", unreadable)))).toEqual([false, false, true]);
   },
 );
+
+test.each([
+  ["time = 2027-01-08 14:18:33.151", true],
+  ["time > 2027-01-08 14:18:33.151", false],
+  ["time >= 2027-01-08 9:05 and time < 2027/01/08 14:19", true],
+  ["(eventTime = 2027-01-08 08:00) apples", true],
+  ["time in (2027-01-07 10:00, 2027-01-08 14:18:33.151)", true],
+  ["time = 14:18:33.151", true],
+  ["time >= 2027-01-08 and time < 2027-01-09", true],
+  ["time >= 2027-01-08 14:18 pears", false],
+  ["time >= 2027-01-08 apples", true],
+  ['time >= 2027-01-08 "23:45"', true],
+  ["time > 1d 23:45", true],
+  ["key != 2027-01-08 14:18", false],
+])("reads the local time in %s", (filter, expected) => {
+  const publishTime = new Date(2027, 0, 8, 14, 18, 33, 151).getTime();
+  const own = message("apples until 23:45", { publishTime, eventTime: new Date(2027, 0, 8, 8).getTime() });
+  expect(compileFilter(filter, publishTime + 1000).matches(own)).toBe(expected);
+});
+
+test("rejects a date with an impossible time", () => {
+  expect(() => parseFilter("time > 2027-01-08 25:00")).toThrow("2027-01-08 25:00 is not a time");
+});
+
+test.each([
+  ["3:4", -1, true],
+  ["3:4:-1:7", -1, true],
+  ["3:4:7", -1, true],
+  ["3:4:2", 2, true],
+  ["3:4:7", 2, false],
+  ["3:5", -1, false],
+  ["03:04", -1, false],
+])("finds a message by the bare id %s in the partition %i: %s", (id, partition, expected) => {
+  expect(matches(id, message("apples", { partition, batchIndex: 7 }))).toBe(expected);
+});

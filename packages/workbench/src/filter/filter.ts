@@ -1,6 +1,6 @@
 import { jsonForm, LogicalValue } from "@pulsewire/schemas";
 import { jsonOf, type SeenMessage, textOf } from "../messages/seen-message.ts";
-import { compareToId, parseId } from "../messages/written-id.ts";
+import { compareToId, hasId, parseId } from "../messages/written-id.ts";
 import { parseTime } from "../times.ts";
 import { FIELD_NAMES, type Field, fieldOf, isPath, isTime } from "./fields.ts";
 import { requirePlainValue, requireSearchWord } from "./foreign-syntax.ts";
@@ -115,7 +115,7 @@ class Parser {
     if (!isValue(token)) throw new FilterError(`Write a field or a word before ${token.text}`, token.at);
     if (this.#tokens[this.#next]?.kind === "operator") {
       const { text: operator } = this.#take("an operator");
-      const value = this.#take(`a value after ${operator}`);
+      const value = this.#value(token, `a value after ${operator}`);
       if (!isValue(value)) throw new FilterError(`Write a value after ${operator}`, value.at);
       return this.#about(token, this.#comparison(token, operator, value));
     }
@@ -153,8 +153,8 @@ class Parser {
     const open = this.#take("a list");
     if (open.kind !== "open") throw malformed(open);
     const items: Token[] = [];
-    let end = this.#take("a value");
-    for (; isValue(end); end = this.#take("a closing bracket")) items.push(...splitAtCommas(end));
+    let end = this.#value(name, "a value");
+    for (; isValue(end); end = this.#value(name, "a closing bracket")) items.push(...splitAtCommas(end));
     const misplaced = items.find(({ kind, text }, i) => (kind === "word" && text === ",") !== (i % 2 === 1));
     if (misplaced !== undefined || end.kind !== "close" || items.length % 2 === 0) throw malformed(misplaced ?? end);
     const options = items.filter((_, i) => i % 2 === 0).map((value) => this.#comparison(name, "=", value));
@@ -175,6 +175,15 @@ class Parser {
       /^[<>]/.test(operator) ? !Number.isNaN(order(found)) : canEqual(found, value.text, order);
     if (!operator.endsWith("~")) this.comparisons.push({ name: name.text, written: value.text, field, fits });
     return compare(field, operator, value.text, value.kind === "quoted", order);
+  }
+
+  /** Takes a value for a field. A date with a space before its time is one value if the field is a time. */
+  #value(name: Token, what: string): Token {
+    const value = this.#take(what);
+    const next = this.#tokens[this.#next];
+    const isDay = isTime(name.text) && value.kind === "word" && /\d([-/])\d+\1\d+$/.test(value.text);
+    if (!isDay || next?.kind !== "word" || !/^\d\d?:\d\d/.test(next.text)) return value;
+    return { ...value, text: `${value.text} ${this.#take(what).text}`, end: next.end };
   }
 
   /** Parses a duration before now, or a date. */
@@ -236,11 +245,12 @@ function fieldAdvice(name: string): string {
   return fieldOf(path) === undefined ? `Write value.${path}` : `Write ${path} or value.${path}`;
 }
 
-/** Matches messages that contain a word in their key, value or properties. */
+/** Matches messages that contain a word in their key, value or properties, or whose id it is. */
 function containing(word: string): Filter {
   const wanted = word.toLowerCase();
   const has = (text: string | undefined): boolean => text?.toLowerCase().includes(wanted) === true;
-  return (message) => has(message.key) || has(textOf(message)) || Object.values(message.properties).some(has);
+  return (message) =>
+    has(message.key) || has(textOf(message)) || Object.values(message.properties).some(has) || hasId(message, word);
 }
 
 /** Compares the positions of messages with an id. */

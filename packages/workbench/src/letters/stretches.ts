@@ -1,8 +1,8 @@
 import { each, ifExists } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
-import { loadProtobuf, protobufFormat } from "../messages/protobuf-format.ts";
-import { seenMessage, withWriter } from "../messages/seen-message.ts";
-import { CONSOLE_SUBSCRIPTION, RETURNED } from "../topics/own-subscriptions.ts";
+import { openViewer } from "../messages/read-message.ts";
+import { seenMessage } from "../messages/seen-message.ts";
+import { RETURNED } from "../topics/own-subscriptions.ts";
 import {
   type CursorPlace,
   comparePositions,
@@ -138,20 +138,9 @@ async function* lettersOf(
   receiverQueueSize: number,
 ): AsyncGenerator<Letter, void> {
   const { name, first, last } = stretch;
-  const { autoConsumeSchema, MessageId } = await import("@pulsewire/client");
-  const { avroFormat } = await import("../messages/avro-format.ts");
-  const client = await cluster.client();
-  await using reader = await client.createReader({
-    // A message that has been removed is simply not found.
-    onGap: () => undefined,
-    topic: name,
-    startMessageId: MessageId.of(first),
-    startMessageIdInclusive: true,
-    receiverQueueSize,
-    schema: withWriter(autoConsumeSchema(avroFormat, protobufFormat(await loadProtobuf()))),
-    subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
-    cryptoFailureAction: "CONSUME",
-  });
+  const { MessageId } = await import("@pulsewire/client");
+  const start = { startMessageId: MessageId.of(first), startMessageIdInclusive: true };
+  await using reader = await openViewer(cluster, { topic: name, ...start, receiverQueueSize });
   const isOpen = opennessIn(stretch);
   while (await reader.hasMessageAvailable()) {
     const message = await reader.readNext({ timeoutMs: 10_000 });

@@ -253,8 +253,3 @@ export function textOf({ content, data }: Pick<SeenMessage, "content" | "data">)
       return data.subarray(0, 200).toHex();
   }
 }
-
-/** Returns whether a message has an id. The id of an entry also selects the first message of its batch. */
-export function hasId(message: Pick<SeenMessage, "id" | "batchIndex">, id: string): boolean {
-  return message.id === id || (message.batchIndex === 0 && message.id === `${id}:0`);
-}

@@ -73,6 +73,7 @@ export function testBrowsing(open: () => Promise<Browsing>): void {
     await expectFirstRow(view, /#0\./);
     await view.page.getByRole("link", { name: "Show later messages" }).dispatchEvent("click");
     await expectFirstRow(view, /#2000\./);
+    await view.page.getByLabel("Start").selectOption("at");
     await view.page.getByLabel("Time or id").fill(ids[1234] as string);
     await expectFirstRow(view, /#1234\./);
     await view.isAccessible("messages from an id");

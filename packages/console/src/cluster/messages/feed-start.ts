@@ -1,6 +1,7 @@
 import type { MessageId } from "@pulsewire/client";
+import type { WrittenId } from "@pulsewire/workbench/messages/written-id";
 import { entriesBefore } from "@pulsewire/workbench/topics/entries-before";
-import { entriesOf, ledgerSizes, type Position, positionAt } from "@pulsewire/workbench/topics/positions";
+import { entriesOf, ledgerSizes, positionAt } from "@pulsewire/workbench/topics/positions";
 import { compactedOf, offloadedOf } from "@pulsewire/workbench/topics/stored-data";
 import type { Cluster } from "../access/cluster.ts";
 
@@ -9,7 +10,7 @@ export type FeedStart =
   | { readonly kind: "newest"; readonly entriesBack: number }
   | { readonly kind: "oldest" | "compacted" }
   | { readonly kind: "time"; readonly timeMs: number }
-  | { readonly kind: "id"; readonly place: Position & { readonly batchIndex: number } };
+  | { readonly kind: "id"; readonly place: WrittenId };
 
 /** A list of the newest messages includes compacted data up to this number of entries, because it has to read all. */
 const COMPACTED_MAX = 10_000;
@@ -31,7 +32,13 @@ export interface Opening {
   readonly notes: readonly string[];
 }
 
-export async function openingOf({ admin }: Cluster, partition: string, start: FeedStart): Promise<Opening> {
+/** @param after The last message of the partition that an earlier page has listed. */
+export async function openingOf(
+  { admin }: Cluster,
+  partition: string,
+  start: FeedStart,
+  after?: WrittenId,
+): Promise<Opening> {
   const { MessageId } = await import("@pulsewire/client");
   if (!partition.startsWith("persistent:"))
     return { legs: [{ startMessageId: MessageId.latest }], hasOlder: false, notes: [] };
@@ -49,16 +56,16 @@ export async function openingOf({ admin }: Cluster, partition: string, start: Fe
       "Older messages are in tiered storage, so reading them can take longer. If they are archived, restore them first.",
     );
   const whole: Leg = { startMessageId: MessageId.earliest };
-  if (start.kind === "compacted") return { legs: [{ ...whole, readCompacted: true }], hasOlder: false, notes };
-
   let skipped = 0;
   if (start.kind === "newest") skipped = all - start.entriesBack;
   if (start.kind === "time") skipped = Math.min(all - 1, await entriesBefore(admin, partition, stats, start.timeMs));
-  const place = start.kind === "id" ? start.place : skipped > 0 ? positionAt(sizes, skipped) : undefined;
-  const first: Leg =
-    place === undefined ? whole : { startMessageId: MessageId.of(place), startMessageIdInclusive: true };
+  const place = after ?? (start.kind === "id" ? start.place : skipped > 0 ? positionAt(sizes, skipped) : undefined);
+  const { ledgerId = -1, entryId = -1, batchIndex = -1 }: Partial<WrittenId> = place ?? {};
+  const startMessageId = MessageId.of({ ledgerId, entryId, batchIndex });
+  const first: Leg = place ? { startMessageId, startMessageIdInclusive: !after } : whole;
+  if (start.kind === "compacted") return { legs: [{ ...first, readCompacted: true }], hasOlder: false, notes };
   const hasOlder = start.kind === "newest" && (skipped > 0 || compacted > Math.max(COMPACTED_MAX, start.entriesBack));
   const endLedgerId = sizes[0]?.ledgerId ?? Number.POSITIVE_INFINITY;
-  const startsInLog = compacted === 0 || hasOlder || (place?.ledgerId ?? -1) >= endLedgerId;
+  const startsInLog = compacted === 0 || hasOlder || ledgerId >= endLedgerId;
   return { legs: startsInLog ? [first] : [{ ...first, readCompacted: true, endLedgerId }, whole], hasOlder, notes };
 }

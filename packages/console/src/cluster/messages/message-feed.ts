@@ -1,7 +1,10 @@
-import type { MessageId, Reader, SchemaFormat } from "@pulsewire/client";
-import { type SeenMessage, seenMessage, type Written, withWriter } from "@pulsewire/workbench/messages/seen-message";
+import type { MessageId, Reader } from "@pulsewire/client";
+import { EXISTING_TOPIC } from "@pulsewire/protocol/reserved-names";
+import { openViewer } from "@pulsewire/workbench/messages/read-message";
+import { type SeenMessage, seenMessage, type Written } from "@pulsewire/workbench/messages/seen-message";
+import { parseId } from "@pulsewire/workbench/messages/written-id";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
-import { partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { partitionIndex, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { type FeedStart, type Leg, openingOf } from "./feed-start.ts";
 
@@ -23,14 +26,19 @@ export interface FeedOptions {
   readonly start: FeedStart;
   /** Default: all partitions. */
   readonly partition: number | undefined;
+  /** The ids of the last messages that earlier pages have listed, one for each partition. */
+  readonly after: readonly string[];
   readonly matches: (message: SeenMessage) => boolean;
   readonly onChange: (state: FeedState) => void;
 }
 
+/** A message with the time by which it is merged with those of other partitions. */
+type Listed = SeenMessage & { readonly orderMs: number };
+
 /** What a feed has read. */
 export interface FeedState {
   /** The messages that match: newest first for the start `newest`, else oldest first. */
-  readonly messages: readonly SeenMessage[];
+  readonly messages: readonly Listed[];
   /** The number of messages that have been read. */
   readonly read: number;
   /** The number of those that match the filter. A page keeps only some. */
@@ -39,8 +47,8 @@ export interface FeedState {
   readonly isOpen: boolean;
   /** Whether the feed began with the first message of the topic. */
   readonly isWhole: boolean;
-  /** The id or time with which the list continues, if it is full and sorted oldest first. */
-  readonly next: string | undefined;
+  /** Whether the list is sorted oldest first, and has no room for later messages. */
+  readonly hasLater: boolean;
   /** What the user should know about the stored data. */
   readonly notes: readonly string[];
   /** Why the topic cannot be read. It is tried again. */
@@ -53,14 +61,16 @@ export const EMPTY_FEED: FeedState = {
   matched: 0,
   isOpen: false,
   isWhole: false,
-  next: undefined,
+  hasLater: false,
   notes: [],
   error: undefined,
 };
 
 /** How far a reader has come, so that a new one continues there. */
 interface Progress {
-  id?: MessageId;
+  id?: MessageId | undefined;
+  /** The latest publish time so far. */
+  timeMs: number;
 }
 
 /**
@@ -73,11 +83,12 @@ export class MessageFeed {
   readonly #readers = new Set<Reader<Written>>();
   readonly #ended = new AbortController();
   #state: FeedState = { ...EMPTY_FEED, isWhole: true };
-  #arrived: SeenMessage[] = [];
+  #arrived: Listed[] = [];
   /** The oldest message for which a list that is sorted oldest first has no room. */
-  #cut: SeenMessage | undefined;
-  /** The clocks of producers differ, so a single partition is listed in its stored order. */
-  #order: typeof byAge = byAge;
+  #cut: Listed | undefined;
+  /** Whether each partition keeps its stored order, although clocks differ. The next page continues at a position. */
+  #keepsOrder = false;
+  #hasProtobuf = false;
   #read = 0;
   #matched = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -96,27 +107,30 @@ export class MessageFeed {
   }
 
   async #start(): Promise<void> {
-    const { topic, partition: only } = this.#options;
+    const { topic, start, after, partition: only } = this.#options;
+    if (after.length > 0)
+      this.#note("This page continues the list. The browser's Back button shows the previous page.");
     await this.#repeat(async () => {
       const client = await this.#cluster.client();
       const all = partitionIndex(topic.name) >= 0 ? [topic.name] : await client.getPartitionsForTopic(topic.name);
       const partitions = only === undefined ? all : all.slice(only, only + 1);
       if (partitions.length > PARTITIONS_MAX)
         this.#note(`The list has the first ${PARTITIONS_MAX} partitions. Choose another one to read it.`);
-      if (partitions.length === 1 && topic.isPersistent) this.#order = byPosition;
-      const formats = await this.#formats();
+      this.#keepsOrder = topic.isPersistent && (partitions.length === 1 || start.kind !== "newest");
+      // A role without this permission still sees JSON, Avro, texts and bytes.
+      const versions = await this.#cluster.admin.schemas.list(topic.name).catch(() => []);
+      this.#hasProtobuf = versions.some(({ type, data }) => `${type} ${data}`.includes("PROTOBUF"));
       for (const partition of partitions.slice(0, PARTITIONS_MAX)) {
-        void this.#repeat(() => this.#readPartition(partition, formats));
+        void this.#repeat(() => this.#readPartition(partition));
       }
     });
   }
 
-  /** Runs a task until it succeeds or the feed is closed. Passes the last message that it has read. */
-  async #repeat(task: (last: Progress) => Promise<void>): Promise<void> {
-    const last = {};
+  /** Runs a task until it succeeds or the feed is closed. */
+  async #repeat(task: () => Promise<void>): Promise<void> {
     while (!this.#ended.signal.aborted) {
       try {
-        return await task(last);
+        return await task();
       } catch (error) {
         if (this.#ended.signal.aborted) return;
         this.#change({ error });
@@ -125,43 +139,32 @@ export class MessageFeed {
     }
   }
 
-  /** Returns the decoders that the versions of the topic's schema need. */
-  async #formats(): Promise<SchemaFormat[]> {
-    const { admin } = this.#cluster;
-    // A role without this permission still sees JSON, texts and bytes.
-    const versions = await admin.schemas.list(this.#options.topic.name).catch(() => []);
-    const texts = versions.map(({ type, data }) => `${type} ${data}`).join();
-    const { avroFormat } = await import("@pulsewire/workbench/messages/avro-format");
-    if (!texts.includes("PROTOBUF")) return [avroFormat];
-    const { loadProtobuf, protobufFormat } = await import("@pulsewire/workbench/messages/protobuf-format");
-    return [avroFormat, protobufFormat(await loadProtobuf())];
-  }
-
-  async #readPartition(partition: string, formats: readonly SchemaFormat[]): Promise<void> {
-    const { legs, hasOlder, notes } = await openingOf(this.#cluster, partition, this.#options.start);
+  async #readPartition(partition: string): Promise<void> {
+    const { start, after } = this.#options;
+    const place = after.map((text) => parseId(text, true)).find((id) => id?.partition === partitionIndex(partition));
+    const { legs, hasOlder, notes } = await openingOf(this.#cluster, partition, start, place);
     if (hasOlder) this.#state = { ...this.#state, isWhole: false };
     for (const note of notes) this.#note(note);
-    for (const leg of legs) await this.#repeat((last) => this.#follow(partition, leg, formats, last));
+    const last: Progress = { timeMs: 0 };
+    for (const leg of legs) {
+      last.id = undefined;
+      await this.#repeat(() => this.#follow(partition, leg, last));
+    }
   }
 
-  async #follow(
-    partition: string,
-    { endLedgerId, ...start }: Leg,
-    formats: readonly SchemaFormat[],
-    last: Progress,
-  ): Promise<void> {
-    const { autoConsumeSchema } = await import("@pulsewire/client");
-    const client = await this.#cluster.client();
-    const reader = await client.createReader({
+  async #follow(partition: string, { endLedgerId, ...start }: Leg, last: Progress): Promise<void> {
+    // This rejects if the topic has been deleted. The reader's own lookup could create it with partitions.
+    await (await this.#cluster.client()).getPartitionsForTopic(wholeName(partition));
+    const options = {
       topic: partition,
+      // A partition that stores nothing exists only while it is in use.
+      ...((partition.startsWith("persistent:") || partitionIndex(partition) < 0) && { [EXISTING_TOPIC]: true }),
       ...start,
       ...(last.id && { startMessageId: last.id, startMessageIdInclusive: false }),
-      schema: withWriter(autoConsumeSchema(...formats)),
-      subscriptionRolePrefix: CONSOLE_SUBSCRIPTION,
       readerName: CONSOLE_SUBSCRIPTION,
       receiverQueueSize: 500,
-      cryptoFailureAction: "CONSUME",
-    });
+    };
+    const reader = await openViewer(this.#cluster, options, this.#hasProtobuf);
     this.#readers.add(reader);
     try {
       if (this.#ended.signal.aborted) return await reader.close();
@@ -170,9 +173,10 @@ export class MessageFeed {
       while (endLedgerId === undefined || (await reader.hasMessageAvailable())) {
         const message = await reader.readNext({ signal: this.#ended.signal });
         last.id = message.messageId;
-        const seen = seenMessage(message);
+        last.timeMs = Math.max(last.timeMs, message.publishTime);
+        const seen = { ...seenMessage(message), orderMs: this.#keepsOrder ? last.timeMs : message.publishTime };
         if (endLedgerId !== undefined && seen.ledgerId >= endLedgerId) return;
-        if (this.#cut !== undefined && this.#order(seen, this.#cut) > 0) return;
+        if (this.#cut !== undefined && byAge(seen, this.#cut) > 0) return;
         this.#add(seen);
       }
     } finally {
@@ -185,7 +189,7 @@ export class MessageFeed {
     this.#state = { ...this.#state, notes: [...new Set([...this.#state.notes, note])] };
   }
 
-  #add(message: SeenMessage): void {
+  #add(message: Listed): void {
     const { start, matches } = this.#options;
     this.#read++;
     if ((start.kind !== "time" || message.publishTime >= start.timeMs) && matches(message)) {
@@ -203,37 +207,28 @@ export class MessageFeed {
     const messages =
       this.#arrived.length === 0 ? this.#state.messages : this.#kept([...this.#arrived, ...this.#state.messages]);
     this.#arrived = [];
-    this.#state = { ...this.#state, messages, next: this.#next(), read: this.#read, matched: this.#matched, ...part };
+    const hasLater = this.#cut !== undefined;
+    this.#state = { ...this.#state, messages, hasLater, read: this.#read, matched: this.#matched, ...part };
     this.#options.onChange(this.#state);
   }
 
   /** Returns the messages that the page keeps, in the order of the list. */
-  #kept(messages: SeenMessage[]): SeenMessage[] {
-    if (this.#options.start.kind === "newest") return fitting(messages.sort(this.#order).reverse());
+  #kept(messages: Listed[]): Listed[] {
+    if (this.#options.start.kind === "newest") return fitting(messages.sort(byAge).reverse());
     const cut = this.#cut;
-    const sorted = messages.filter((message) => cut === undefined || this.#order(message, cut) < 0).sort(this.#order);
+    const sorted = messages.filter((message) => cut === undefined || byAge(message, cut) < 0).sort(byAge);
     const kept = fitting(sorted);
     this.#cut = sorted[kept.length] ?? cut;
     return kept;
   }
-
-  /** An id belongs to one partition, so several partitions continue at a time. */
-  #next(): string | undefined {
-    if (this.#cut === undefined) return undefined;
-    return this.#order === byPosition ? this.#cut.id : new Date(this.#cut.publishTime).toISOString();
-  }
 }
 
-function byAge(a: SeenMessage, b: SeenMessage): number {
-  return a.publishTime - b.publishTime || byPosition(a, b);
-}
-
-function byPosition(a: SeenMessage, b: SeenMessage): number {
-  return a.ledgerId - b.ledgerId || a.entryId - b.entryId || a.batchIndex - b.batchIndex;
+function byAge(a: Listed, b: Listed): number {
+  return a.orderMs - b.orderMs || a.ledgerId - b.ledgerId || a.entryId - b.entryId || a.batchIndex - b.batchIndex;
 }
 
 /** Returns as many of the first messages as a page can keep. */
-function fitting(sorted: readonly SeenMessage[]): SeenMessage[] {
+function fitting(sorted: readonly Listed[]): Listed[] {
   let bytes = 0;
   let kept = 0;
   for (const { data } of sorted.slice(0, MESSAGES_MAX)) {
