@@ -27,8 +27,12 @@ async function readTopic(admin, name, existing, inherited) {
   }
   for (const part of partsOf({ name, partitions }).filter((own) => existing.includes(own))) {
     const { subscriptions, storageSize } = await admin.topics.stats(part);
-    topic.bytes += storageSize;
-    const properties = Object.entries(subscriptions).map(([own, stats]) => [own, stats.subscriptionProperties]);
+    const { compactedLedger } = await admin.topics.internalStats(part);
+    topic.bytes += storageSize + Math.max(0, compactedLedger?.size ?? 0);
+    const properties = Object.entries(subscriptions)
+      .filter(([own]) => own !== "__compaction")
+      .map(([own, stats]) => [own, stats.subscriptionProperties]);
+    topic.isCompacted ||= "__compaction" in subscriptions;
     topic.subscriptions[part] = Object.fromEntries(properties);
   }
   return { ...topic, schemas: (await admin.schemas.list(name)).map(({ data }) => data) };

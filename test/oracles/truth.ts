@@ -30,7 +30,7 @@ export async function observe({ admin, client }, earlier = undefined, isTouched 
     const { cursors, numberOfEntries, lastConfirmedEntry } = await admin.topics.internalStats(part);
     const log = { part, numberOfEntries, lastConfirmedEntry };
     for (const [subscription, cursor] of Object.entries(cursors).sort()) {
-      if (/^(pulsewire|pulsar\.)/.test(subscription)) continue;
+      if (/^(pulsewire|pulsar\.|__compaction$)/.test(subscription)) continue;
       truth.subscriptions.push({ part, subscription });
       if (numberOfEntries === 0) continue;
       const state = {
@@ -72,5 +72,13 @@ export const entries = (messages) => [...new Set(messages.map(entryOf))].sort();
 export const without = (some, others) => some.filter((own) => !others.some((other) => labelOf(other) === labelOf(own)));
 /** Returns the messages of `some` whose entries `others` also has. */
 export const sharingEntries = (some, others) => some.filter((own) => entries(others).includes(entryOf(own)));
+/** Returns the messages from the first one since a time on, in each partition. */
+export const since = (timeMs, stored) =>
+  stored.filter((own, index) =>
+    stored.slice(0, index + 1).some((one) => one.part === own.part && one.timeMs >= timeMs),
+  );
+/** Returns whether a message has an earlier publish time than the one before it in its partition. */
+export const isDisordered = (stored) =>
+  stored.some((own, index) => stored[index - 1]?.part === own.part && stored[index - 1].timeMs > own.timeMs + 1000);
 /** Returns stored messages as a subscription would wait for them. */
 export const waitingFor = (subscription, messages) => messages.map((own) => ({ ...own, subscription }));
