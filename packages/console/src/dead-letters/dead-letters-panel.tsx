@@ -7,7 +7,6 @@ import {
   findOpenLetters,
   isReturnable,
   type LetterGroup,
-  matchingLetters,
   type OpenLetters,
 } from "@pulsewire/workbench/letters/open-letters";
 import { type Returning, returnLetters } from "@pulsewire/workbench/letters/return-letters";
@@ -49,13 +48,14 @@ export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
   const answer = useAnswer<Found>(
     ["letters", topic.name, partitions, text],
     async (cluster, signal, before) => {
-      const all = await findOpenLetters(cluster, topic, partitions ?? 0, signal, before?.all);
+      const find = findOpenLetters.bind(undefined, cluster, topic, partitions ?? 0, signal);
+      const all = await find(before?.all);
       const waiting = await findWaitingCopies(cluster, partitionNames(topic, partitions ?? 0), {
         before: before?.waiting,
       });
       const unfinished = all.total > 0 ? await unfinishedText(cluster, topic.name) : undefined;
       if (all === before?.all && filter === before.filter) return { ...before, waiting, unfinished };
-      const open = text === "" ? all : await matchingLetters(cluster, topic, all, filter.matches, signal);
+      const open = text === "" ? all : await find(undefined, filter.matches);
       return { all, waiting, unfinished, text, filter, open };
     },
     { everyMs: 2000, enabled: partitions !== undefined && !isBusy && problem === undefined },

@@ -59,36 +59,24 @@ export function isReturnable(letter: Letter, topic: TopicRef): boolean {
   return isFromHere(letter, topic) && letter.content.kind !== "encrypted";
 }
 
-/** Reads and counts the open letters of a topic. Resolves with `before` if nothing has changed since. */
+/** Reads and counts the open letters of a topic that match. Resolves with `before` if nothing has changed since. */
 export async function findOpenLetters(
   cluster: Cluster,
   topic: TopicRef,
   partitions: number,
   signal: AbortSignal,
   before: OpenLetters | undefined,
+  matches?: (letter: Letter) => boolean,
 ): Promise<OpenLetters> {
   const stretches = await stretchesOf(cluster, partitionNames(topic, partitions));
   if (before !== undefined && JSON.stringify(stretches) === JSON.stringify(before.stretches)) return before;
-  return matchingLetters(cluster, topic, { stretches }, () => true, signal);
-}
-
-/** Resolves with the open letters that match a filter. Reads the topic unless `all` has kept every letter. */
-export async function matchingLetters(
-  cluster: Cluster,
-  topic: TopicRef,
-  all: Partial<OpenLetters> & Pick<OpenLetters, "stretches">,
-  matches: (letter: Letter) => boolean,
-  signal: AbortSignal,
-): Promise<OpenLetters> {
-  const { stretches } = all;
-  const letters = all.oldest && all.oldest.length === all.total ? all.oldest : lettersIn(cluster, stretches, sourceOf);
   const oldest: Letter[] = [];
   const groups = new Map<string, LetterGroup>();
   const causes = new Causes();
   let [total, bytes] = [0, 0];
-  for await (const letter of letters) {
+  for await (const letter of lettersIn(cluster, stretches, sourceOf)) {
     signal.throwIfAborted();
-    if (!matches(letter)) continue;
+    if (matches?.(letter) === false) continue;
     total++;
     causes.add(letter);
     if (isReturnable(letter, topic)) addToGroups(groups, letter);
