@@ -135,7 +135,7 @@ test("repeats what it can if the admin API does not show entries, and warns of t
   await s.publish(1, 3, 8);
   await s.skipAll();
   await s.admin.namespaces.setPolicy("public/default", "messageTTL", 240);
-  const intercept = ({ url }, pass) => (url.includes("/entry/") ? new Response("", { status: 500 }) : pass());
+  const intercept = ({ url }, pass) => (url.includes("/examinemessage") ? new Response("", { status: 500 }) : pass());
   const run = await s.command(["replay", "orders", "-s", "billing", "--since", s.at(5), "--yes"], { intercept });
   expect(run).toMatchObject(said(0, /time to live.*\nWarning: The admin API did not show 6 entries/));
   expect(await backlogsOf(s)).toEqual([2, 1]);

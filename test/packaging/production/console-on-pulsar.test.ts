@@ -1,6 +1,6 @@
 // Makes each repair of the console through the gateway on Pulsar 4.2.4, and checks it by what consumers receive.
 import { randomBytes } from "node:crypto";
-import { PulsarClient } from "@pulsewire/client";
+import { MessageId, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { avroSchema } from "@pulsewire/client/avro";
 import { createNodeClientRuntime } from "@pulsewire/runtime/node";
@@ -14,6 +14,8 @@ import { ConsolePage } from "../browser/console/console-page.ts";
 import { openPage } from "../browser/open-page.ts";
 
 const ORDER = { type: "record", name: "Order", fields: [{ name: "fruit", type: "string" }] };
+/** Pulsar keeps a request for a compressed chunk by its position for good, so a few of them would stop this broker. */
+const FEW_REQUESTS = "maxConcurrentHttpRequests=20";
 const PATIENCE = { timeout: 30_000 };
 const ignore = () => undefined;
 const logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
@@ -22,7 +24,7 @@ beforeAll(async () => {
   await outputOf(process.execPath, ["packages/console/scripts/build.mjs", "--if-needed"], root);
 });
 const browser = forSuite(launchChromium);
-const broker = forSuite(() => startRealBroker([], { hasDefaults: true }));
+const broker = forSuite(() => startRealBroker([FEW_REQUESTS], { hasDefaults: true }));
 const gateway = forSuite(() => startGateway(broker()));
 
 async function start() {
@@ -63,7 +65,7 @@ it("returns one letter and corrects another, in a dead-letter topic with any nam
   const producer = await client.createProducer({ topic: "invoices", schema });
   await producer.send({ value: { fruit: "pears" }, key: "ada" });
   await producer.send({ value: { fruit: "appels" }, key: "bob" });
-  await using letters = await client.createReader({ topic: "inv-failed", startMessageId: "earliest" });
+  await using letters = await client.createReader({ topic: "inv-failed", startMessageId: MessageId.earliest });
   const ids = {};
   for (const letter of [await letters.readNext(), await letters.readNext()]) ids[letter.key] = letter.messageId;
 
@@ -101,14 +103,17 @@ it("skips the due message of a partition beside its worker, and keeps a delayed 
   expect(await waiting("mails-partition-2")).toEqual(["next"]);
 });
 
-it("skips compressed chunks, which the admin API cannot show", async () => {
+it("searches and skips compressed chunks, which the admin API cannot show", async () => {
   const { client, admin, view, dialog, click, confirm, waiting } = await start();
   await admin.subscriptions.create("scans", "s");
-  const options = { chunkingEnabled: true, chunkMaxMessageSize: 30_000, compressionType: "LZ4" };
+  const options = { chunkingEnabled: true, chunkMaxMessageSize: 2000, compressionType: "LZ4" };
   const producer = await client.createProducer({ topic: "scans", batchingEnabled: false, ...options });
   const { chunks } = await producer.send(randomBytes(40_000).toString("hex"));
   await client.send("scans", "next");
   await view.open("topic/subscriptions?topic=scans");
+  await click("Seek…");
+  await view.shows(`did not show ${chunks.length} entries`);
+  await click("Cancel");
   await click("Skip…");
   await view.shows("skip all chunks of its message");
   await dialog.getByLabel("Number of entries").fill(`${chunks.length}`);
@@ -152,7 +157,6 @@ it("uploads a schema, and imports a file only if all its lines fit", async () =>
     return page.getByLabel(/^A file with/).setInputFiles(file("fruits.jsonl", lines.join("\r\n")));
   };
   await choose("plums", 5);
-  await click("Send 2 messages");
   await view.shows(/Line 2/);
   await choose("äpfel", "figs", "pears");
   await click("Send 3 messages");

@@ -6,14 +6,7 @@ import { effectAt, type SeekEffect } from "@pulsewire/workbench/subscriptions/se
 import { searchTime, type TimeSearch } from "@pulsewire/workbench/subscriptions/time-search";
 import { oldestWaitingTime, readLogs, type TopicContents } from "@pulsewire/workbench/topics/contents";
 import type { PublishTimes } from "@pulsewire/workbench/topics/entry-reads";
-import {
-  cursorOf,
-  entriesOf,
-  ledgerSizes,
-  openRuns,
-  type Position,
-  positionAt,
-} from "@pulsewire/workbench/topics/positions";
+import { cursorOf, entriesOf, ledgerSizes, openRuns } from "@pulsewire/workbench/topics/positions";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 
 /** A subscription in a topic without partitions, or in one partition. */
@@ -84,7 +77,7 @@ export function droppingOf(seeks: readonly Seek[]): Seek[] {
 
 /** Resolves with the time of the first message that the seeks deliver. Undefined if that is unknown. */
 export async function firstTimeOf({ times }: Searcher, seeks: readonly Seek[]): Promise<number | undefined> {
-  const all = await each(seeks, ({ place, start }) => times(place.name, positionAt(place.sizes, start) as Position));
+  const all = await each(seeks, ({ place, start }) => times(place.name, place.sizes, start));
   const known = all.filter((time) => typeof time === "number");
   return known.length === 0 || all.includes(undefined) ? undefined : Math.min(...known);
 }

@@ -4,7 +4,7 @@ import { each } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { type CauseGroup, Causes } from "../messages/letter-reason.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
-import type { Position } from "../topics/positions.ts";
+import { ENTRY_MS } from "../topics/entry-reads.ts";
 import { parseTopic, partitionNames, type TopicRef, wholeName } from "../topics/topic-name.ts";
 import {
   type AddressedMessage,
@@ -102,8 +102,8 @@ export async function findLetter(cluster: Cluster, message: SeenMessage): Promis
 }
 
 /** Resolves with the messages of an entry, without a reader. Resolves with `undefined` if they are not shown. */
-async function peek({ admin }: Cluster, topic: string, at: Position): Promise<(StoredMessage & Marked)[] | undefined> {
-  const messages = admin.subscriptions.messagesAt(topic, at.ledgerId, at.entryId, { timeoutMs: 3000 });
+async function peek({ admin }: Cluster, topic: string, nth: number): Promise<(StoredMessage & Marked)[] | undefined> {
+  const messages = admin.subscriptions.examine(topic, "earliest", nth, { timeoutMs: ENTRY_MS });
   return (await messages.catch(() => undefined))?.map((message) => {
     // Older brokers send the properties as headers, whose names lose their case.
     const properties = Object.entries(message.properties).map(([name, value]) => [name.toUpperCase(), value]);
@@ -111,11 +111,11 @@ async function peek({ admin }: Cluster, topic: string, at: Position): Promise<(S
   });
 }
 
-/** Resolves with the message by which to judge a topic: the newest open one of the first partition that has one. */
+/** Resolves with the message by which to judge a topic: an open one of the first partition that has one. */
 export async function tellingMessage(cluster: Cluster, names: readonly string[]): Promise<Marked | undefined> {
   for (const name of names) {
     const [stretch] = await stretchesOf(cluster, [name]);
-    if (stretch !== undefined) return (await peek(cluster, name, stretch.last))?.[0];
+    if (stretch !== undefined) return (await peek(cluster, name, stretch.sample.at(-1) ?? 1))?.[0];
   }
   return undefined;
 }

@@ -34,8 +34,8 @@ export interface Stretch {
 export interface MeasuredStretch extends Stretch {
   readonly entries: number;
   readonly bytes: number;
-  /** The first open entries, at most `SAMPLE_MAX`. */
-  readonly sample: readonly Position[];
+  /** The numbers of the first open entries in the log, counted from 1. At most `SAMPLE_MAX`. */
+  readonly sample: readonly number[];
 }
 
 export const SAMPLE_MAX = 20;
@@ -70,7 +70,9 @@ async function stretchOf(cluster: Cluster, name: string, subscription: string): 
   if (first === undefined || last === undefined) return [];
   const parts = returned === undefined ? {} : partsIn(await propertiesOf(cluster, name, subscription));
   const share = (entriesUpTo(sizes, last) - entriesUpTo(sizes, first) + 1) / entriesOf(sizes);
-  const sample = Array.from({ length: Math.min(entries, SAMPLE_MAX) }, (_, n) => positionIn(sizes, runs, n) ?? last);
+  const sample = Array.from({ length: Math.min(entries, SAMPLE_MAX) }, (_, n) =>
+    entriesUpTo(sizes, positionIn(sizes, runs, n) ?? last),
+  );
   return [{ name, subscription, first, last, cursor, parts, entries, bytes: stats.totalSize * share, sample }];
 }
 

@@ -7,17 +7,17 @@ const [OLD, NEW] = [SINCE_MS - 1, SINCE_MS];
 const many = (length, time) => Array(length).fill(time);
 
 /** Searches a log of two ledgers, for which the broker's search has the result `found`. */
-async function search(entries, found) {
+async function search(entries, found, trimmed = 0) {
   const reads = [];
-  const messagesAt = async (_name, ledgerId, entryId, { timeoutMs }) => {
-    const index = ledgerId === 3 ? entryId : entryId + 2;
+  const idOf = (index) => (index < 2 ? { ledgerId: 3, entryId: index } : { ledgerId: 7, entryId: index - 2 });
+  const examine = async (_name, _from, nth, { timeoutMs }) => {
+    const index = nth - 1 + trimmed;
     reads.push([index, timeoutMs]);
     if (entries[index] === "silent") throw new Error("no answer");
     if (entries[index] === "broken") throw Object.assign(new Error("unreadable"), { status: 500 });
-    return entries[index] === "marker" ? [] : [{ publishTime: entries[index] }];
+    return entries[index] === "marker" ? [] : [{ publishTime: entries[index], messageId: idOf(index) }];
   };
-  const answer = found < 2 ? { ledgerId: 3, entryId: found } : { ledgerId: 7, entryId: found - 2 };
-  const admin = { topics: { messageIdByTime: async () => answer }, subscriptions: { messagesAt } };
+  const admin = { topics: { messageIdByTime: async () => idOf(found) }, subscriptions: { examine } };
   const ledgers = [2, entries.length - 2].map((count, nth) => ({ ledgerId: 3 + 4 * nth, entries: count }));
   const result = await searchTime(admin, { name: "orders", log: { ledgers } }, SINCE_MS, publishTimes(admin));
   return { ...result, reads };
@@ -52,6 +52,10 @@ it("stops reading a partition whose entries get no answer, and starts with the n
   const { reads, ...result } = await search(many(300, "silent"), 150);
   expect(result).toMatchObject({ start: 150, unknown: 200 });
   expect(Math.max(...reads.map(([index]) => Math.abs(index - 150)))).toBeLessThanOrEqual(10);
+});
+
+it("takes no time from another entry if the broker has deleted a ledger meanwhile", async () => {
+  expect(await search([OLD, OLD, OLD, NEW, NEW, NEW], 3, 2)).toMatchObject({ start: 3, unknown: 6 });
 });
 
 it("names the doubts of any partition", () => {

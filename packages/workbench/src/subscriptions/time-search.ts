@@ -5,7 +5,7 @@ import { each } from "../admin/requests.ts";
 import { sumOf } from "../topics/contents.ts";
 import { entriesBefore } from "../topics/entries-before.ts";
 import type { PublishTimes } from "../topics/entry-reads.ts";
-import { entriesOf, ledgerSizes, type Position, positionAt } from "../topics/positions.ts";
+import { entriesOf, ledgerSizes } from "../topics/positions.ts";
 
 /** Number of entries that are checked on each side of the binary search's result. */
 export const CHECKED = 100;
@@ -36,7 +36,7 @@ export async function searchTime(
   // Read the nearest entries first, because the reads stop if the broker does not answer.
   const numbers = Array.from({ length: end - from }, (_, nth) => from + nth);
   const nearest = numbers.toSorted((a, b) => Math.abs(a - found) - Math.abs(b - found));
-  const timeAt = (index: number): ReturnType<PublishTimes> => times(name, positionAt(sizes, index) as Position);
+  const timeAt = (index: number): ReturnType<PublishTimes> => times(name, sizes, index);
   await each(nearest, timeAt);
   const checked = await Promise.all(numbers.map(timeAt));
   // For an entry without a time, the binary search's result stands.

@@ -13,12 +13,13 @@ const LOG = {
 const COMPACTED = { compactedLedger: { ledgerId: 7, entries: 1, size: 9 } };
 
 function adminAnswering(answer: Position, unknown: readonly string[] = []): PulsarAdmin {
-  const messagesAt = async (_: string, ledgerId: number, entryId: number): Promise<object[]> => {
+  const examine = async (_: string, _from: string, nth: number): Promise<object[]> => {
+    const [ledgerId, entryId] = nth <= 2 ? [3, nth - 1] : [5, nth - 3];
     if (unknown.includes(`${ledgerId}:${entryId}`)) throw Object.assign(new Error("unreadable"), { status: 500 });
     const publishTime = TIMES[ledgerId]?.[entryId];
-    return publishTime === undefined ? [] : [{ publishTime }];
+    return publishTime === undefined ? [] : [{ publishTime, messageId: { ledgerId, entryId } }];
   };
-  return { topics: { messageIdByTime: async () => answer }, subscriptions: { messagesAt } } as unknown as PulsarAdmin;
+  return { topics: { messageIdByTime: async () => answer }, subscriptions: { examine } } as unknown as PulsarAdmin;
 }
 
 it.each([

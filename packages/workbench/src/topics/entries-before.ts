@@ -1,6 +1,6 @@
 import type { InternalStats, PulsarAdmin } from "@pulsewire/client/admin";
 import { type PublishTimes, publishTimes, UNANSWERED_MAX } from "./entry-reads.ts";
-import { entriesOf, entriesUpTo, ledgerSizes, type Position, positionAt } from "./positions.ts";
+import { entriesOf, entriesUpTo, ledgerSizes } from "./positions.ts";
 import { compactedOf } from "./stored-data.ts";
 
 /**
@@ -21,7 +21,7 @@ export async function entriesBefore(
     let unknown = 0;
     // A marker has no time, so it goes with the next message.
     for (let next = index; next < all && unknown < UNANSWERED_MAX; next++) {
-      const time = await times(name, positionAt(sizes, next) as Position);
+      const time = await times(name, sizes, next);
       if (typeof time === "number") return time < timeMs || (isLoss && unknown > 0);
       if (time === undefined) unknown++;
     }

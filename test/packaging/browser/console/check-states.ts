@@ -155,7 +155,7 @@ export function testStates(open: () => Promise<Browsing>): void {
     await using _consumer = await client.subscribe({ topic, subscription: "s", type: "Shared" });
     await client.send(topic, "first");
     const refusal = { status: 403, json: { reason: "Unauthorized" } };
-    await view.page.route("**/entry/*", (route) => route.fulfill(refusal));
+    await view.page.route("**/examinemessage?*", (route) => route.fulfill(refusal));
     await view.open(`topic/messages?topic=${topic}`);
     await expectStates(view, { first: "open or delayed" });
     await view.page.route("**/internalStats*", (route) => route.fulfill(refusal));

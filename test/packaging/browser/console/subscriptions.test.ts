@@ -84,7 +84,7 @@ it("skips an entry for which the admin API has no answer", async () => {
   const { client, admin, page, view, button } = await start();
   await admin.subscriptions.create("orders", "billing");
   for (const text of ["silent", "next"]) await client.send("orders", text);
-  await page.route(/\/entry\/0/, () => undefined);
+  await page.route(/examinemessage.*messagePosition=1$/, () => undefined);
   await view.open(SUBSCRIPTIONS);
   await button("Skip…").click();
   await view.shows("unreadable entry");

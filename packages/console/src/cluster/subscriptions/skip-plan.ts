@@ -9,7 +9,10 @@ import {
   entriesIn,
   entriesUpTo,
   keyOf,
+  type LedgerSize,
+  ledgerSizes,
   type Position,
+  parsePosition,
   positionIn,
 } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
@@ -60,9 +63,14 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
   const open = await openEntries(cluster, name, subscription);
   if (stats === undefined || !open?.runs.length) throw new UsageError("There is no backlog here.");
   const { sizes, runs } = open;
-  const read = entryReads((own, position) => describeEntry(cluster, own, position));
+  const read = entryReads((own, _index, position) => describeEntry(cluster, own, position, sizes));
   const describeAt = async (position: Position): Promise<SkippedEntry> =>
-    (await read(name, position)) ?? { ...position, kind: "unreadable", messages: 0, dueMs: undefined };
+    (await read(name, sizes, entriesUpTo(sizes, position) - 1)) ?? {
+      ...position,
+      kind: "unreadable",
+      messages: 0,
+      dueMs: undefined,
+    };
   const first = request.first ?? (await oldestDue(open, describeAt, nowMs));
   const older = entriesIn(runs, entriesUpTo(sizes, first) - 1);
   const at = (nth: number): Position | undefined => positionIn(sizes, runs, older + nth);
@@ -127,8 +135,15 @@ async function restOfMessages(
 }
 
 /** Reads what the cluster says about an entry, without its payload. Rejects if it does not answer in time. */
-export async function describeEntry(cluster: Cluster, name: string, position: Position): Promise<SkippedEntry> {
-  const path = `${adminPath(name)}/ledger/${position.ledgerId}/entry/${position.entryId}`;
+export async function describeEntry(
+  cluster: Cluster,
+  name: string,
+  position: Position,
+  known?: readonly LedgerSize[],
+): Promise<SkippedEntry> {
+  // `entry-reads.ts` says why the request names a number, and no position.
+  const nth = entriesUpTo(known ?? ledgerSizes(await cluster.admin.topics.internalStats(name)), position);
+  const path = `${adminPath(name)}/examinemessage?initialPosition=earliest&messagePosition=${nth}`;
   const response = await cluster.get(path, AbortSignal.timeout(ENTRY_MS));
   const { ok, headers } = response;
   if (ok) await response.body?.cancel();
@@ -136,6 +151,9 @@ export async function describeEntry(cluster: Cluster, name: string, position: Po
   const entry = { ...position, messages: 0, dueMs: Number.isNaN(due) ? undefined : due };
   // An entry that the bookies have lost must be skipped too.
   if (!ok) return { ...entry, kind: (await response.text()).includes("ObjectArchived") ? "archived" : "unreadable" };
+  const shown = parsePosition(headers.get("x-pulsar-message-id"));
+  if (shown === undefined || keyOf(shown) !== keyOf(position))
+    return { ...entry, kind: "unreadable", dueMs: undefined };
   if (headers.has("x-pulsar-marker-type") || headers.get("x-pulsar-txn-aborted") === "true") {
     return { ...entry, kind: "internal" };
   }

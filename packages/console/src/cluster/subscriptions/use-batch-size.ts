@@ -35,7 +35,7 @@ async function sample(cluster: Cluster, names: readonly string[], subscription: 
     let messages = 0;
     for (let i = 0; i < taken; i++) {
       const position = positionIn(sizes, runs, Math.floor(((i + 0.5) * total) / taken)) as Position;
-      const entry = await describeEntry(cluster, name, position);
+      const entry = await describeEntry(cluster, name, position, sizes);
       if (entry.kind === "unreadable" || entry.kind === "archived" || entry.kind === "chunk") return 0;
       messages += entry.messages;
     }

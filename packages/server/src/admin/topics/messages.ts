@@ -68,7 +68,7 @@ export async function examineMessage(call: AdminCall): Promise<Response> {
   const place = fromEnd ? ledger.entryCount - Math.max(nth, 1) + 1 : Math.max(nth, 1);
   const first = ledger.previousPosition(ledger.firstPosition);
   const entry = place < 1 ? undefined : await ledger.readEntry(ledger.positionAfter(first, place));
-  if (entry === undefined) throw new AdminError(404, "Message not found");
+  if (entry === undefined || entry.isLost) throw new AdminError(404, "Message not found");
   return messageResponse(call, topic, entry);
 }
 
