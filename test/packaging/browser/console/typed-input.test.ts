@@ -112,6 +112,32 @@ it("finds messages by a typed time or a short id, and lists none for an invalid 
   await expect.poll(() => button("Export").isDisabled(), PATIENCE).toBe(true);
 });
 
+it("lists a message since a time that is stored before earlier ones", async () => {
+  const { client, stamp, view, listed } = await start();
+  for (const [i, minutes] of [30, 2, 30, 30, 30, 30, 30, 1].entries()) {
+    stamp.ms = Date.now() - minutes * 60_000;
+    await client.send("orders", `fruit ${i}`);
+  }
+  await view.open("topic/messages?topic=orders&start=at&at=10m");
+  await expect.poll(listed, PATIENCE).toEqual(["fruit 1", "fruit 7"]);
+});
+
+it("continues a compacted list with compacted messages", async () => {
+  const { client, admin, view, page, listed } = await start();
+  await using producer = await client.createProducer({ topic: "orders", batchingType: "Default" });
+  for (const age of ["old", "new"]) {
+    const keys = Array.from({ length: 2002 }, (_, i) => String(i));
+    const changed = age === "old" ? keys : keys.slice(-1);
+    await Promise.all(changed.map((key) => producer.send({ key, data: `${age} ${key}` })));
+  }
+  await admin.request("PUT", "/admin/v2/persistent/public/default/orders/compaction");
+  const status = () => admin.request("GET", "/admin/v2/persistent/public/default/orders/compaction");
+  await expect.poll(status, PATIENCE).toMatchObject({ status: "SUCCESS" });
+  await view.open("topic/messages?topic=orders&start=compacted");
+  await page.getByRole("link", { name: "Show later messages" }).click();
+  await expect.poll(listed, PATIENCE).toEqual(["old 2000", "new 2001"]);
+});
+
 it("reads a text that is also a time as an id if the topic has that message", async () => {
   const { client, view, listed } = await start();
   const ids = [];
@@ -215,4 +241,13 @@ it.for([
   await other.page.waitForTimeout(3000);
   const lists = [await admin.topics.list("public/default"), await admin.topics.listPartitioned("public/default")];
   expect(lists.flat().filter((name) => name.includes("orders"))).toEqual([]);
+});
+
+it("shows the messages of a non-persistent topic as they arrive", async () => {
+  const { client, view } = await start();
+  await using producer = await client.createProducer({ topic: "non-persistent://public/default/live" });
+  await view.open(`topic/messages?topic=${producer.topic}`);
+  await view.shows("No messages yet");
+  await producer.send({ data: "apples" });
+  await view.shows("apples");
 });

@@ -1,5 +1,6 @@
 import type { MessageId } from "@pulsewire/client";
 import type { WrittenId } from "@pulsewire/workbench/messages/written-id";
+import { CHECKED } from "@pulsewire/workbench/subscriptions/time-search";
 import { entriesBefore } from "@pulsewire/workbench/topics/entries-before";
 import { entriesOf, ledgerSizes, positionAt } from "@pulsewire/workbench/topics/positions";
 import { compactedOf, offloadedOf } from "@pulsewire/workbench/topics/stored-data";
@@ -58,7 +59,8 @@ export async function openingOf(
   const whole: Leg = { startMessageId: MessageId.earliest };
   let skipped = 0;
   if (start.kind === "newest") skipped = all - start.entriesBack;
-  if (start.kind === "time") skipped = Math.min(all - 1, await entriesBefore(admin, partition, stats, start.timeMs));
+  // Publish times can be out of order. The feed drops the messages before the time.
+  if (start.kind === "time") skipped = (await entriesBefore(admin, partition, stats, start.timeMs)) - CHECKED;
   const place = after ?? (start.kind === "id" ? start.place : skipped > 0 ? positionAt(sizes, skipped) : undefined);
   const { ledgerId = -1, entryId = -1, batchIndex = -1 }: Partial<WrittenId> = place ?? {};
   const startMessageId = MessageId.of({ ledgerId, entryId, batchIndex });

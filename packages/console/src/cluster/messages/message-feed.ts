@@ -169,7 +169,7 @@ export class MessageFeed {
     try {
       if (this.#ended.signal.aborted) return await reader.close();
       this.#change({ error: undefined });
-      if (!(await reader.hasMessageAvailable())) this.#change({ isOpen: true });
+      if (!this.#options.topic.isPersistent || !(await reader.hasMessageAvailable())) this.#change({ isOpen: true });
       while (endLedgerId === undefined || (await reader.hasMessageAvailable())) {
         const message = await reader.readNext({ signal: this.#ended.signal });
         last.id = message.messageId;
