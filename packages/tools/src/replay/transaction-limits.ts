@@ -31,7 +31,7 @@ export async function transactionWarnings(
     losesBatches &&
       `Apache Pulsar with transactions leaves out the acknowledged messages of a partly acknowledged batch, and then keeps that batch in the backlog. ${remedy}`,
     losesCommits &&
-      "If a transaction has acknowledged a message, Apache Pulsar acknowledges it again when the topic is unloaded or its broker restarts. Start the workers at once, and do not unload the topic before they have finished. If it is unloaded earlier, replay again.",
+      "If a transaction has acknowledged a message, Apache Pulsar acknowledges it again when the topic is unloaded or its broker restarts. Start the workers at once, and do not unload the topic before they have finished. If it is unloaded earlier, replay again. On Pulsar 3.0, batches then need a new subscription.",
   ].filter((text) => text !== false);
 }
 
