@@ -52,7 +52,8 @@ async function openOrder({ admin, user }: Scene): Promise<void> {
 /** Resolves with the only message of the topic, so an earlier, invalid text must not have been sent. */
 async function sent({ admin, client }: Scene) {
   assert.equal((await admin.topics.stats("orders")).msgInCounter, 1);
-  await using consumer = await client.subscribe({ topic: "orders", subscription: "billing" });
+  // A consumer without a type would wait for a delayed message.
+  await using consumer = await client.subscribe({ topic: "orders", subscription: "billing", type: "Exclusive" });
   return await consumer.receive();
 }
 
