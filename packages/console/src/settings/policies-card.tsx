@@ -1,8 +1,8 @@
+import type { Level } from "@pulsewire/workbench/topics/policies";
 import type { ReactNode } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import {
   appliedPolicy,
-  type Level,
   ownLevel,
   type PolicyLevels,
   type PolicyName,

@@ -8,7 +8,7 @@ import {
   locksOutBroker,
   namespaceOwner,
   type Owner,
-  ownValue,
+  ownInEffect,
   topicOwner,
   UNSET,
 } from "../policies/policy-values.ts";
@@ -67,8 +67,8 @@ export async function compareSettings(sides: Sides, changes: Changes, namespace:
 async function* targetPolicies({ source, target }: Sides, owner: Owner, copied: CopiedItems): AsyncGenerator<string> {
   for (const policy of policyNames(owner.scope)) {
     if (!WATCHED.has(policy) || copied.has(["policy", owner.name, policy])) continue;
-    const value = (await suspendedValue(target, owner, policy)) ?? (await ownValue(target, owner, policy));
-    if (isOff(policy, value) || (await ownValue(source, owner, policy)) !== undefined) continue;
+    const value = (await suspendedValue(target, owner, policy)) ?? (await ownInEffect(target, owner, policy)).value;
+    if (isOff(policy, value) || (await ownInEffect(source, owner, policy)).value !== undefined) continue;
     yield `${onlyInTarget(policy)} to ${JSON.stringify(value)}`;
   }
 }
@@ -90,7 +90,7 @@ async function* uncopiedPolicies({ source, target }: Sides, owner: Owner): Async
   if ((await hasOffload(source, owner)) && !(await hasOffload(target, owner))) {
     yield "cannot copy the policy offloadPolicies. Set one for the storage of the target";
   }
-  if (await locksOutBroker(target, owner, await ownValue(source, owner, "subscriptionTypesEnabled"))) {
+  if (await locksOutBroker(target, owner, (await ownInEffect(source, owner, "subscriptionTypesEnabled")).value)) {
     yield "cannot copy the policy subscriptionTypesEnabled, because Pulsar needs the type Exclusive for its transactions. Add this type, or set the policy on the topics";
   }
 }

@@ -16,7 +16,7 @@ import {
   locksOutBroker,
   namespaceOwner,
   type Owner,
-  ownValue,
+  ownInEffect,
   read,
   topicOwner,
   UNSET,
@@ -111,7 +111,7 @@ async function copyStage(
 
 /** The first consumers in the target need `delayedDelivery`, but its limit could reject older messages. */
 async function allowAllDelays(sides: Sides, changes: Changes, owner: Owner, copied?: CopiedItems): Promise<void> {
-  const delays = await ownValue(sides.source, owner, "delayedDelivery");
+  const { value: delays } = await ownInEffect(sides.source, owner, "delayedDelivery");
   if (delays === undefined) return;
   await setPolicy(sides, changes, owner, ["delayedDelivery", { ...delays, maxDeliveryDelayInMillis: 0 }], copied);
 }
@@ -123,7 +123,7 @@ async function copyPolicy(
   policy: string,
   copied?: CopiedItems,
 ): Promise<void> {
-  const value = await ownValue(sides.source, owner, policy);
+  const { value } = await ownInEffect(sides.source, owner, policy);
   if (policy === "subscriptionTypesEnabled" && (await locksOutBroker(sides.target, owner, value))) return;
   if (value !== undefined) await setPolicy(sides, changes, owner, [policy, value], copied);
   else if (policy === "schemaValidationEnforced" && (await turnsOff(sides.source, owner, policy))) {

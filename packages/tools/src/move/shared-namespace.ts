@@ -3,7 +3,7 @@ import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { isSystemTopic, withoutPartition } from "@pulsewire/protocol";
 import { counted } from "@pulsewire/runtime/units";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
-import { namespaceOwner, ownValue } from "../policies/policy-values.ts";
+import { namespaceOwner, ownInEffect } from "../policies/policy-values.ts";
 import { Changes } from "./changes.ts";
 import type { MovedNamespace } from "./inventory.ts";
 import type { MoveState } from "./move-state.ts";
@@ -78,7 +78,7 @@ async function removedPolicies({ source, target }: Sides, { name, state }: Moved
   for (const [kind, owner, policy] of state?.stage === "copying" ? state.items : []) {
     if (kind !== "policy" || owner !== name) continue;
     const isSet = async (admin: PulsarAdmin): Promise<boolean> =>
-      (await ownValue(admin, namespaceOwner(name), policy)) !== undefined;
+      (await ownInEffect(admin, namespaceOwner(name), policy)).value !== undefined;
     if (!(await isSet(source)) && (await isSet(target))) removed.push(policy);
   }
   return removed;

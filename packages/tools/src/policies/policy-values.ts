@@ -1,6 +1,7 @@
 import { AdminError, type PolicyScope, type PulsarAdmin, type RetentionPolicies } from "@pulsewire/client/admin";
 import { adminPath } from "@pulsewire/protocol/rest-paths";
 import { ifExists } from "@pulsewire/workbench/admin/requests";
+import { type Applied, inEffect, type Level } from "@pulsewire/workbench/topics/policies";
 
 /** A namespace, topic or subscription. */
 export interface Owner {
@@ -28,13 +29,14 @@ export const UNSET: Readonly<Record<string, unknown>> = {
   subscriptionAuthMode: "None",
 };
 
-/** Resolves with the local value of a policy, or else with the global one. Resolves with `undefined` if neither is set. */
-export async function ownValue(admin: PulsarAdmin, owner: Owner, policy: string): Promise<unknown> {
-  const [local, global] = await Promise.all([
+/** Resolves with the local value of a policy, or else with the global one. The value is undefined if neither is set. */
+export async function ownInEffect(admin: PulsarAdmin, owner: Owner, policy: string): Promise<Applied<unknown>> {
+  const [topic, global] = await Promise.all([
     read(admin, owner, policy),
     owner.scope === "namespace" ? undefined : read(admin, owner, policy, { isGlobal: true }),
   ]);
-  return [local, global].find((value) => isSet(policy, value));
+  const values: Partial<Record<Level, unknown>> = { topic, global };
+  return inEffect((level) => (isSet(policy, values[level]) ? values[level] : undefined));
 }
 
 /**
@@ -42,7 +44,7 @@ export async function ownValue(admin: PulsarAdmin, owner: Owner, policy: string)
  * would miss a global value.
  */
 export async function appliedValue(admin: PulsarAdmin, topic: Owner, policy: string): Promise<unknown> {
-  return (await ownValue(admin, topic, policy)) ?? read(admin, topic, policy, { applied: true });
+  return (await ownInEffect(admin, topic, policy)).value ?? read(admin, topic, policy, { applied: true });
 }
 
 /** Resolves with whether a topic keeps acknowledged messages. */
@@ -82,7 +84,7 @@ export function isSet(policy: string, value: unknown): boolean {
 
 /** Resolves with whether an owner has `offloadPolicies`. The thresholds of a namespace also appear in them. */
 export async function hasOffload(admin: PulsarAdmin, owner: Owner): Promise<boolean> {
-  const offload = (await ownValue(admin, owner, "offloadPolicies")) as Record<string, unknown> | undefined;
+  const offload = (await ownInEffect(admin, owner, "offloadPolicies")).value as Record<string, unknown> | undefined;
   return Boolean(owner.scope === "topic" ? offload : offload?.managedLedgerOffloadDriver);
 }
 

@@ -8,6 +8,7 @@ import type {
   TopicPolicy,
 } from "@pulsewire/client/admin";
 import { ifAllowed, ifExists } from "@pulsewire/workbench/admin/requests";
+import { type Applied, brokerPolicies, inEffect, type Level } from "@pulsewire/workbench/topics/policies";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import type { Change } from "../access/use-preview.ts";
@@ -27,10 +28,6 @@ export type PolicyName = keyof PolicyValues;
 /** The values that one level sets. */
 export type LevelValues = { readonly [P in PolicyName]?: PolicyValues[P] | undefined };
 
-/** The first level that sets a policy wins. `global` is a topic's policy that is replicated to all its clusters. */
-export const LEVELS = ["topic", "global", "namespace", "broker"] as const;
-export type Level = (typeof LEVELS)[number];
-
 /** A namespace, or one of its topics. */
 export interface Scope {
   readonly namespace: string;
@@ -42,24 +39,20 @@ export interface PolicyLevels extends Readonly<Record<Level, LevelValues>> {
   readonly lacksTopicPolicies: boolean;
 }
 
-/** The value that applies. Undefined if it is the broker's, which only super users can read. */
-export interface Applied<P extends PolicyName> {
-  readonly level: Level;
-  readonly value: PolicyValues[P] | undefined;
-}
-
 export const ownLevel = ({ topic }: Scope): Level => (topic === undefined ? "namespace" : "topic");
 
 /** Returns the value that applies, or the one that would apply `without` a level. */
-export function appliedPolicy<P extends PolicyName>(levels: PolicyLevels, policy: P, without?: Level): Applied<P> {
-  const level = LEVELS.find((own) => own !== without && levels[own][policy] !== undefined) ?? "broker";
-  return { level, value: levels[level][policy] as PolicyValues[P] | undefined };
+export function appliedPolicy<P extends PolicyName>(
+  levels: PolicyLevels,
+  policy: P,
+  without?: Level,
+): Applied<PolicyValues[P]> {
+  return inEffect((level) => (level === without ? undefined : (levels[level][policy] as PolicyValues[P] | undefined)));
 }
 
 /** Resolves with the settings of a broker, or with none if the role may not read them. */
 export async function brokerSettings({ admin }: Cluster): Promise<Readonly<Record<string, string | undefined>>> {
-  const settings = admin.request<Record<string, string>>("GET", "/admin/v2/brokers/configuration/runtime");
-  return (await ifAllowed(ifExists(settings))) ?? {};
+  return (await ifAllowed(ifExists(admin.brokers.runtimeConfiguration()))) ?? {};
 }
 
 export async function readPolicies(cluster: Cluster, { namespace, topic }: Scope): Promise<PolicyLevels> {
@@ -124,16 +117,8 @@ function brokerValues(settings: Readonly<Record<string, string | undefined>>): L
     limitTime: number("backlogQuotaDefaultLimitSecond", -1),
     policy: (settings.backlogQuotaDefaultRetentionPolicy ?? "producer_request_hold") as BacklogQuota["policy"],
   };
-  return {
-    retention: {
-      retentionTimeInMinutes: number("defaultRetentionTimeInMinutes", 0),
-      retentionSizeInMB: number("defaultRetentionSizeInMB", 0),
-    },
-    ttl: number("ttlDurationDefaultInSeconds", 0),
-    deduplication: String(settings.brokerDeduplicationEnabled) === "true",
-    sizeQuota: quota,
-    ageQuota: quota,
-  };
+  const { retention, messageTTL, deduplicationEnabled } = brokerPolicies(settings);
+  return { retention, ttl: messageTTL, deduplication: deduplicationEnabled, sizeQuota: quota, ageQuota: quota };
 }
 
 /** What the admin client calls a policy. */
