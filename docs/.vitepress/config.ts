@@ -8,6 +8,7 @@ import { playgroundServer, writePlayground } from "./playground.ts";
 import { repositoryLinks } from "./repository-links.ts";
 import { search } from "./search.ts";
 import { manualLink, sidebars } from "./sidebars.ts";
+import { wideTables } from "./wide-tables.ts";
 
 const docs = join(import.meta.dirname, "..");
 const icon = readFileSync(join(docs, "..", "packages", "console", "src", "ui", "icon.svg"), "utf8");
@@ -29,6 +30,7 @@ export default defineConfig({
       longNames(md);
       mermaidBlocks(md);
       repositoryLinks(md);
+      wideTables(md);
     },
   },
   vite: { plugins: [playgroundServer()] },

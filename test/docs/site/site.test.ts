@@ -30,6 +30,11 @@ async function open(path: string): Promise<Page> {
   return page;
 }
 
+const PAGES = ["concepts", "guides", "labs", "reference"]
+  .flatMap((folder) => readdirSync(join(root, "docs", folder)).map((file) => `/${folder}/${file}`))
+  .filter((file) => file.endsWith(".md"))
+  .map((file) => file.slice(0, -".md".length));
+
 const RESULTS = ".VPLocalSearchBox .result";
 
 async function search(words: string): Promise<Page> {
@@ -92,11 +97,7 @@ it("each page is in exactly one part of the sidebar", async () => {
     const links = (await open(path)).locator(".VPSidebarItem .items a");
     listed.push(...(await links.evaluateAll((all) => all.map((link) => link.pathname))));
   }
-  const files = ["concepts", "guides", "labs", "reference"].flatMap((folder) =>
-    readdirSync(join(root, "docs", folder)).map((file) => `/${folder}/${file}`),
-  );
-  const pages = files.filter((file) => file.endsWith(".md")).map((file) => file.slice(0, -".md".length));
-  expect(listed.sort()).toEqual([...pages, "/start", "/unsupported", "/reference/api/"].sort());
+  expect(listed.sort()).toEqual([...PAGES, "/start", "/unsupported", "/reference/api/"].sort());
 });
 
 it("search finds a guide", async () => {
@@ -196,6 +197,7 @@ it("search lists a guide first for the words that people know from other systems
     CA: "/guides/connecting#tls-and-ca-certificates",
     cron: "/guides/job-queues#what-pulsar-lacks",
     BullMQ: "/guides/job-queues#coming-from-bullmq-or-kafkajs",
+    TLS: "/guides/connecting#tls-and-ca-certificates",
     monorepo: "/guides/local-development#in-a-monorepo",
     kafkajs: "/guides/job-queues#coming-from-bullmq-or-kafkajs",
     "exponential backoff": "/guides/job-queues#retry-with-exponential-backoff",
@@ -218,7 +220,6 @@ it.each([
   ["How do I deploy?", "/guides/deploying"],
   ["how to test", "/guides/testing"],
   ["retry", "/guides/job-queues"],
-  ["TLS", "/guides/connecting"],
   ["how to use TLS", "/guides/connecting"],
 ])("search for %j lists %s among the first three results", async (words, guide) => {
   const page = await search("");
@@ -232,13 +233,81 @@ it.each([
   await expect.poll(pages, { timeout: 120_000 }).toContain(guide);
 });
 
-it.each(["/reference/errors", "/guides/troubleshooting"])("the remedies of %s fit on a phone", async (path) => {
-  const page = await open(path);
+it("search lists a fitting section among the first five", async () => {
+  const answers = {
+    ssl: "/guides/connecting#tls-and-ca-certificates",
+    "pulsar+ssl": "/guides/connecting#tls-and-ca-certificates",
+    "deploy to production": "/guides/deploying#deploying-to-production",
+    retry: "/guides/consuming#retry-a-failed-message",
+    "every night": "/guides/job-queues#what-pulsar-lacks",
+    "crash loop": "/guides/troubleshooting#a-message-causes-a-crash-loop",
+    "out of memory": "/guides/troubleshooting#out-of-memory",
+  };
+  const page = await search("");
+  const firstFive = () =>
+    page.locator(RESULTS).evaluateAll((all) => all.slice(0, 5).map((link) => link.getAttribute("href")));
+  for (const [words, address] of Object.entries(answers)) {
+    await page.getByRole("searchbox").fill("");
+    await expect.poll(firstFive, { timeout: 120_000 }).toEqual([]);
+    await page.getByRole("searchbox").fill(words);
+    await expect.poll(firstFive, { timeout: 120_000, message: words }).toContain(address);
+  }
+});
+
+it("on a phone, no page of the manual hides a column of a table", async () => {
+  const page = await open("/start");
   await page.setViewportSize({ width: 390, height: 844 });
-  const hiddenPixels = await page
-    .locator("html, table")
-    .evaluateAll((boxes) => boxes.map((box) => box.scrollWidth - box.clientWidth));
-  expect(Math.max(...hiddenPixels)).toBe(0);
+  // Loading each page would take minutes, so this lays out their tables in one.
+  const hidden = await page.locator(".vp-doc").evaluate(
+    async (content, paths) => {
+      const found = [];
+      for (const path of paths) {
+        const other = Document.parseHTMLUnsafe(await (await fetch(path)).text());
+        const tables = [...other.querySelectorAll("table")];
+        content.replaceChildren(...tables);
+        for (const { scrollWidth, clientWidth, textContent } of tables) {
+          if (scrollWidth > clientWidth || clientWidth === 0) found.push(`${path}: ${textContent.slice(0, 60)}`);
+        }
+      }
+      return found;
+    },
+    [...PAGES, "/start", "/unsupported"],
+  );
+  expect(hidden).toEqual([]);
+});
+
+it("on a phone, the labels of the labs' graphs have at least 11 px", async () => {
+  const page = await open("/labs/overview");
+  await page.setViewportSize({ width: 390, height: 844 });
+  const sizes = await page.locator(".vp-doc img").evaluateAll((all) => all.map(({ width }) => (12 * width) / 720));
+  expect(sizes).toHaveLength(8);
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+});
+
+it("the sidebar of the exports wraps a name only between its words", async () => {
+  const page = await open("/reference/api/");
+  await page
+    .locator(".VPSidebar")
+    .getByRole("link", { name: /^@pulsewire\/\s*client$/ })
+    .click();
+  await page.locator(".VPSidebarItem .text", { hasText: "PulsarClientOptions" }).waitFor({ state: "attached" });
+  const broken = await page.locator(".VPSidebarItem .text").evaluateAll((all) => {
+    for (const group of document.querySelectorAll(".VPSidebarItem.collapsed")) group.classList.remove("collapsed");
+    const words = all.flatMap(({ childNodes }) => [...childNodes]).filter(({ data }) => /^\w+$/.test(data ?? ""));
+    return words.flatMap((word) => {
+      const range = new Range();
+      range.selectNode(word);
+      return range.getClientRects().length > 1 ? word.data : [];
+    });
+  });
+  expect(broken).toEqual([]);
+});
+
+it("the commands of the home page need neither a global installation nor bash", async () => {
+  const blocks = await (await open("/")).locator(".language-text code").allTextContents();
+  const commands = blocks.flatMap((block) => block.replaceAll("\\\n", "").split("\n"));
+  expect(commands).toHaveLength(4);
+  for (const command of commands) expect(command).toMatch(/^(npm|npx --no-install pulsewire) [^{]+$/);
 });
 
 it("the navigation leads to the playground, of which other pages load nothing", async () => {
