@@ -15,10 +15,6 @@ declare module "web-console-letters" {
     readonly admin: PulsarAdmin;
     client(): Promise<PulsarClient>;
   }
-  export function stretchesOf(
-    cluster: Cluster,
-    names: readonly string[],
-    subscription?: string,
-  ): Promise<{ entries: number }[]>;
+  export function stretchesOf(cluster: Cluster, names: readonly string[]): Promise<object[]>;
   export function opennessIn(stretch: object | undefined): (id: MessageId) => boolean;
 }

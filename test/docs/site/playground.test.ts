@@ -97,8 +97,8 @@ function visitorOf(page: Page) {
     async flows() {
       const before = (await counts()).handled as number;
       await eventually(async () => {
-        const { sent, handled, dead, waiting, lost } = await counts();
-        return { hasMoved: handled >= before + 4, open: sent - handled - dead, waiting, lost };
+        const { sent, handled, dead, dismissed, waiting, lost } = await counts();
+        return { hasMoved: handled >= before + 4, open: sent - handled - dead - dismissed, waiting, lost };
       }).toEqual({ hasMoved: true, open: 0, waiting: 0, lost: 0 });
     },
     /** Sends an order, and waits until the console shows it. */
@@ -108,10 +108,10 @@ function visitorOf(page: Page) {
       await frame.getByText(JSON.stringify(item)).first().waitFor();
     },
     /** Sends a request to the cluster, as a button of the console does. */
-    post: (path: string) =>
+    post: (path: string, method = "POST") =>
       frame
         .locator("body")
-        .evaluate(async (_, url) => (await fetch(url, { method: "POST" })).status, site().url + path),
+        .evaluate(async (_, [url, method]) => (await fetch(url, { method })).status, [site().url + path, method]),
   };
 }
 
@@ -255,7 +255,7 @@ it.each([
 });
 
 it("counts only the open dead letters", async () => {
-  const { page, frame, click, counts } = await open();
+  const { page, frame, click, counts, flows } = await open();
   for (const dead of [1, 2]) {
     await click("Fail an order");
     await eventually(counts).toMatchObject({ dead });
@@ -270,7 +270,94 @@ it("counts only the open dead letters", async () => {
   // The card is declined again, which makes a new letter.
   for (const name of ["Return all 1…", "Return 1 letter"]) await frame.getByRole("button", { name }).click();
   await eventually(counts).toMatchObject({ dead: 0 });
-  await eventually(counts).toMatchObject({ dead: 1, repeated: 0, lost: 0 });
+  await eventually(counts).toMatchObject({ dead: 1, dismissed: 1, repeated: 0, lost: 0 });
+  await flows();
+});
+
+it.each([
+  ["its subscription", "orders-billing-RETRY", "retry"],
+  ["all subscriptions", "orders", "source"],
+])("follows a letter that returns to %s while no worker runs, with the diagram in view", async (_, topic, choice) => {
+  const profile = await newProfile({ viewport: { width: 1280, height: 800 } });
+  const { page, frame, click, counts, sees, post, toggleAll } = await open(profile);
+  await click("Fail an order");
+  await sees("choose Edit and resend");
+  const letters = await frame.locator("body").evaluate(() => location.href);
+  await toggleAll("worker", "in-use", "idle");
+  await frame.locator("body").evaluate((_, url) => history.pushState(null, "", url), letters);
+  await frame.getByRole("button", { name: "Return all 1…" }).click();
+  await frame.getByLabel("Send to").selectOption(choice);
+  await page.evaluate(() => scrollTo(0, 600));
+  await frame.getByRole("button", { name: "Return 1 letter" }).click();
+  await sees(/Order \d+ was returned, and waits for a worker/);
+  const { sent, handled, waiting, ...others } = await counts();
+  expect([sent - handled - waiting, others]).toEqual([0, { dead: 0, dismissed: 0, repeated: 0, lost: 0 }]);
+  await eventually(async () => (await page.locator("#stage").boundingBox()).y).toBeGreaterThanOrEqual(0);
+  expect(await post(`admin/v2/persistent/public/default/${topic}/subscription/billing/skip_all`)).toBe(204);
+  await sees(/Order \d+ is lost/);
+});
+
+it("keeps the caption of a restarted bookie in step with the diagram", async () => {
+  const { page, nodes, toggle, flows, post, sees } = await open();
+  await flows();
+  const bookie = (await nodes("bookie", "in-use")).at(-1);
+  const seen = await page.locator(`[id="at-${bookie}"]`).evaluateHandle((node) => {
+    const pairs = new Set();
+    setInterval(() => {
+      const [, claim] =
+        /is back, \w+ (belongs|the open ledger)/.exec(document.querySelector("#story").textContent) ?? [];
+      if (claim) pairs.add(`${claim}: ${node.dataset.state}`);
+    }, 20);
+    return pairs;
+  });
+  await toggle(bookie);
+  await sees("so the ensemble has changed");
+  await toggle(bookie);
+  await sees("is back, but the open ledger does not use it");
+  // Each unload opens a ledger with a new ensemble.
+  await eventually(async () => {
+    await post(`${ORDERS}/unload`, "PUT");
+    await flows();
+    return page.locator("#story").textContent();
+  }).toContain("is back, and belongs to the ledger's ensemble");
+  expect(await seen.evaluate((pairs) => [...pairs].sort())).toEqual(["belongs: in-use", "the open ledger: idle"]);
+});
+
+it("claims no flow during an outage, and shows no old error during its repair", async () => {
+  const { page, click, nodes, toggle, toggleAll, flows, sees } = await open();
+  await flows();
+  const notices = await page.locator("#problem").evaluateHandle((notice) => {
+    const all = new Set();
+    new MutationObserver(() => all.add(notice.textContent)).observe(notice, { childList: true });
+    return all;
+  });
+  const [owner] = await nodes("broker", "in-use");
+  const ensemble = await nodes("bookie", "in-use");
+  const spares = await nodes("bookie", "idle");
+  await toggleAll("bookie", "in-use", "idle");
+  await click(/^Kill worker-1/);
+  await click(/^Start worker-3/);
+  await toggle(owner);
+  await click(/^Kill worker-2/);
+  await sees("worker-2 is dead, and no new order reaches the subscription.");
+  for (const bookie of [...spares, ensemble[0]]) await toggle(bookie);
+  await sees("If they keep waiting, restart a bookie");
+  // The shop's send fails after its time limit of 30 s.
+  await page.waitForTimeout(35_000);
+  await toggle(ensemble[1]);
+  await flows();
+  expect(await page.locator("#story").textContent()).not.toContain("nothing had to move");
+  expect(await notices.evaluate((all) => [...all].filter((text) => text.includes("keeps trying")))).toEqual([]);
+});
+
+it("keeps a visitor's order open in the console while later ones arrive", async () => {
+  const { frame, orders, flows } = await open();
+  await orders("42 apples");
+  await frame.locator(".detail").getByText("42 apples").first().waitFor();
+  await flows();
+  expect(await frame.locator("tbody tr:has(.whole-row)").allTextContents()).toEqual([
+    expect.stringContaining("42 apples"),
+  ]);
 });
 
 it.each([

@@ -3,6 +3,7 @@ import { shop } from "../shop.ts";
 import type { Order } from "./contract.ts";
 import type { Journeys } from "./journeys.ts";
 import { pause } from "./pause.ts";
+import type { Problem } from "./problem.ts";
 import type { Tally } from "./tally.ts";
 import { CUSTOMERS } from "./till.ts";
 
@@ -34,15 +35,15 @@ export class Crew {
   }));
   /** For each customer of the shop, the open worker that got the latest order. */
   readonly keys: Map<string, Worker> = new Map();
-  /** Why the last worker could not start. Undefined if it has started. */
-  problem: string | undefined;
+  readonly problem: Problem;
   #type: SubscriptionType = "Key_Shared";
   #isAdjusting = false;
   readonly #client: PulsarClient;
   readonly #tally: Tally;
   readonly #journeys: Journeys;
 
-  constructor(client: PulsarClient, tally: Tally, journeys: Journeys) {
+  constructor(client: PulsarClient, tally: Tally, journeys: Journeys, problem: Problem) {
+    this.problem = problem;
     this.#client = client;
     this.#tally = tally;
     this.#journeys = journeys;
@@ -75,14 +76,11 @@ export class Crew {
   /** Resolves when the consumers match the wish, or at once if an earlier call is still at work. */
   async adjust(): Promise<void> {
     for (const worker of this.workers) worker.isRejected = false;
-    this.problem = undefined;
+    this.problem.forget();
     if (this.#isAdjusting) return;
     this.#isAdjusting = true;
     for (let step = this.#nextStep(); step !== undefined; step = this.#nextStep()) {
-      await step.catch((error: unknown) => {
-        this.problem = String(error);
-        return pause(RETRY_MS);
-      });
+      await this.problem.watch(() => step).catch(() => pause(RETRY_MS));
     }
     this.#isAdjusting = false;
   }
@@ -106,7 +104,6 @@ export class Crew {
     try {
       const consumer = await shop.openWorker(this.#client, worker.name, type);
       worker.open = { consumer, type };
-      this.problem = undefined;
       void this.#employ(worker, consumer, type);
     } catch (error) {
       const isTaken = (error as { code?: string }).code === "ConsumerBusy" && this.workers.some(({ open }) => open);

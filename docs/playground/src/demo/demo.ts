@@ -5,6 +5,7 @@ import { Crew } from "./crew.ts";
 import { Inspector } from "./inspector.ts";
 import { Journeys } from "./journeys.ts";
 import { NodeGroup } from "./node-group.ts";
+import { Problem } from "./problem.ts";
 import { Tally } from "./tally.ts";
 import { Till } from "./till.ts";
 
@@ -48,9 +49,10 @@ export async function startDemo(): Promise<Demo> {
   const link = linkTo(t, brokers, bookies);
   const tally = new Tally();
   const journeys = new Journeys();
-  const till = new Till(client, tally, journeys);
-  const crew = new Crew(client, tally, journeys);
-  const inspector = new Inspector({ admin: adminOver(link, t), client: async () => client }, link, tally, journeys);
+  const till = new Till(client, tally, journeys, new Problem([brokers, bookies]));
+  const crew = new Crew(client, tally, journeys, new Problem([brokers, bookies]));
+  const cluster = { admin: adminOver(link, t), client: async () => client, messages: t.messages.bind(t) };
+  const inspector = new Inspector(cluster, link, tally, journeys);
   await crew.adjust();
   void till.run();
   inspector.start();

@@ -9,6 +9,8 @@ export class NodeGroup {
   readonly nodes: readonly ClusterNode[];
   /** The ids of the killed nodes. */
   readonly dead: Set<string> = new Set();
+  /** The number of kills and restarts so far. */
+  changes = 0;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(nodes: readonly ClusterNode[]) {
@@ -29,6 +31,7 @@ export class NodeGroup {
         await faults.kill();
         this.dead.add(id);
       }
+      this.changes++;
     };
     const changing = this.#queue.then(change, change);
     this.#queue = changing;

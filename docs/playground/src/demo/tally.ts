@@ -4,69 +4,64 @@ export interface Position {
   readonly entryId: number;
 }
 
-/** What the broker has reported about the topic and its subscription. */
+/** The topics through which the workers get orders. Only returned letters use the retry topic. */
+export type Way = "orders" | "retries";
+
+/** What the broker has reported about a topic and its subscription. */
 export interface Progress {
   readonly lastEntry: Position;
   /** The subscription has finished all entries up to this one. Undefined if the subscription does not exist. */
   readonly finishedUpTo: Position | undefined;
 }
 
+/** Each order that was sent counts in exactly one of `handled`, `waiting`, `dead`, `dismissed` and `lost`. */
 export interface Counts {
-  /** Orders that the broker has confirmed to the shop. */
   readonly sent: number;
   readonly handled: number;
   /** Orders that wait in the shop or in the subscription, including returned letters. */
   readonly waiting: number;
-  /** Dead letters that are neither returned nor dismissed. */
+  /** Orders whose dead letter is neither returned nor dismissed. */
   readonly dead: number;
+  readonly dismissed: number;
   /** How often a worker has charged an order that was already finished. */
   readonly repeated: number;
-  /** Confirmed orders that are neither handled, nor dead letters, nor waiting in the subscription. */
+  /** Confirmed orders that the subscription no longer has, although no worker has finished them. */
   readonly lost: number;
 }
 
-/** What the broker has reported about the dead letters. */
-export interface Letters {
-  /** The order of each letter that is neither returned nor dismissed. Undefined for a letter that is not an order. */
-  readonly open: readonly (number | undefined)[];
-  /** The number of returned letters that no worker has finished yet. */
-  readonly returned: number;
-}
-
-/** An order that is neither handled nor a dead letter. */
+/** An order that no worker has charged. */
 interface OpenOrder {
-  state: "sending" | "waiting" | "lost";
+  state: "sending" | "waiting" | "lost" | "dead" | "dismissed";
+  readonly way: Way;
   /** The order is in this entry or in an earlier one. */
-  position: Position | undefined;
+  position?: Position | undefined;
 }
 
 const OPEN_ORDERS_MAX = 5000;
 
-/** Counts what becomes of the orders. It remembers only the open and the failed ones. */
+/** Counts what becomes of the orders. It forgets the charged ones. */
 export class Tally {
-  letters: Letters = { open: [], returned: 0 };
   readonly #open = new Map<number, OpenOrder>();
-  /** The orders that became dead letters, and can still return. */
-  readonly #failed = new Set<number>();
-  readonly #totals = { sent: 0, handled: 0, repeated: 0 };
   #lastId = 0;
+  #confirmed = 0;
+  #repeated = 0;
 
   get counts(): Counts {
-    const open = { sending: 0, waiting: 0, lost: 0 };
+    const open = { sending: 0, waiting: 0, lost: 0, dead: 0, dismissed: 0 };
     for (const { state } of this.#open.values()) open[state]++;
-    const waiting = open.sending + open.waiting + this.letters.returned;
-    return { ...this.#totals, dead: this.letters.open.length, waiting, lost: open.lost };
+    const { sending, waiting, ...ended } = open;
+    const sent = this.#lastId;
+    return { sent, handled: sent - this.#open.size, waiting: sending + waiting, ...ended, repeated: this.#repeated };
   }
 
-  /** Returns what has become of an order of the shop. The letter of a `closed` order was returned or dismissed. */
-  stateOf(id: number): OpenOrder["state"] | "dead" | "closed" | "handled" {
-    if (this.#failed.has(id)) return this.letters.open.includes(id) ? "dead" : "closed";
+  /** Returns what has become of an order of the shop. */
+  stateOf(id: number): OpenOrder["state"] | "handled" {
     return this.#open.get(id)?.state ?? "handled";
   }
 
   /** The number of orders that no broker has confirmed yet. */
   get unsent(): number {
-    return this.#lastId - this.#totals.sent;
+    return this.#lastId - this.#confirmed;
   }
 
   /** Whether the shop must wait, so that the memory of the page stays bounded. */
@@ -76,35 +71,48 @@ export class Tally {
 
   /** Returns the id of a new order. */
   begin(): number {
-    this.#open.set(++this.#lastId, { state: "sending", position: undefined });
+    this.#open.set(++this.#lastId, { state: "sending", way: "orders" });
     return this.#lastId;
   }
 
   /** @param position Undefined if the broker has confirmed a resent order, because that receipt has no position. */
   confirmed(id: number, position: Position | undefined): void {
-    this.#totals.sent++;
+    this.#confirmed++;
     // A worker can be faster than the receipt.
-    if (this.#open.has(id)) this.#open.set(id, { state: "waiting", position });
+    if (this.stateOf(id) === "sending") this.#open.set(id, { state: "waiting", way: "orders", position });
   }
 
   /** Ignores ids that the shop has not used, which a visitor can send from the console. */
   charged(id: number): void {
-    if (this.#open.delete(id) || this.#failed.delete(id)) this.#totals.handled++;
-    else if (id >= 1 && id <= this.#lastId) this.#totals.repeated++;
+    if (!this.#open.delete(id) && id >= 1 && id <= this.#lastId) this.#repeated++;
   }
 
-  deadLettered(id: number | undefined): void {
-    this.letters = { ...this.letters, open: [...this.letters.open, id] };
-    if (id !== undefined && this.#open.delete(id)) this.#failed.add(id);
+  deadLettered(id: number): void {
+    if (this.#open.has(id)) this.#open.set(id, { state: "dead", way: "orders" });
   }
 
-  /** Compares the confirmed orders with a report, which `read` must request after this call. */
-  async check(read: () => Promise<Progress>): Promise<void> {
-    const confirmed = [...this.#open.values()].filter(({ state }) => state !== "sending");
-    const { lastEntry, finishedUpTo } = await read();
-    for (const order of confirmed) {
-      order.position ??= lastEntry;
-      order.state = finishedUpTo !== undefined && isAfter(order.position, finishedUpTo) ? "waiting" : "lost";
+  /** Records that an order has no open letter any more. Without a `copy` for the workers, the letter was dismissed. */
+  closed(id: number, copy: { readonly way: Way; readonly position: Position } | undefined): void {
+    if (this.stateOf(id) !== "dead") return;
+    this.#open.set(id, copy === undefined ? { state: "dismissed", way: "orders" } : { state: "waiting", ...copy });
+  }
+
+  /**
+   * Compares the orders on their way with the reports of their topics.
+   * @param readLetters Runs last, because a worker stores a dead letter before it acknowledges the order. In the other
+   *   order, an order that moves in between would seem lost.
+   */
+  async check(read: (way: Way) => Promise<Progress>, readLetters: () => Promise<void>): Promise<void> {
+    const confirmed = [...this.#open.values()].filter(({ state }) => state === "waiting" || state === "lost");
+    const reports: [OpenOrder[], Progress][] = [];
+    for (const [way, orders] of Map.groupBy(confirmed, ({ way }) => way)) reports.push([orders, await read(way)]);
+    await readLetters();
+    for (const [orders, { lastEntry, finishedUpTo }] of reports) {
+      // An order that has moved on meanwhile has a new record.
+      for (const order of orders) {
+        order.position ??= lastEntry;
+        order.state = finishedUpTo !== undefined && isAfter(order.position, finishedUpTo) ? "waiting" : "lost";
+      }
     }
   }
 }

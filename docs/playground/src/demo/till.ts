@@ -3,6 +3,7 @@ import { shop } from "../shop.ts";
 import type { Order } from "./contract.ts";
 import type { Journeys } from "./journeys.ts";
 import { pause } from "./pause.ts";
+import type { Problem } from "./problem.ts";
 import type { Tally } from "./tally.ts";
 
 export const CUSTOMERS: readonly string[] = ["Ada", "Ben", "Eva", "Ian", "Ken", "Leo", "Mia"];
@@ -17,8 +18,7 @@ const ORDINARY_QUEUED_MAX = 12;
  * the broker would drop the failed order as a duplicate.
  */
 export class Till {
-  /** Why the last attempt to send has failed. Undefined if it has succeeded. */
-  problem: string | undefined;
+  readonly problem: Problem;
   readonly #client: PulsarClient;
   readonly #tally: Tally;
   readonly #journeys: Journeys;
@@ -26,7 +26,8 @@ export class Till {
   #queued = 0;
   #last: Order | undefined;
 
-  constructor(client: PulsarClient, tally: Tally, journeys: Journeys) {
+  constructor(client: PulsarClient, tally: Tally, journeys: Journeys, problem: Problem) {
+    this.problem = problem;
     this.#client = client;
     this.#tally = tally;
     this.#journeys = journeys;
@@ -41,7 +42,7 @@ export class Till {
   }
 
   /** Sends a new order. Rejects if too many orders are waiting. */
-  async order(wishes: Partial<Pick<Order, "item" | "card">>): Promise<Order> {
+  async order(wishes: Partial<Pick<Order, "item" | "card">>): Promise<Order & { position: MessageId | undefined }> {
     this.#requireRoom();
     const id = this.#tally.begin();
     return this.#inTurn(async () => {
@@ -53,7 +54,7 @@ export class Till {
       this.#tally.confirmed(id, position);
       this.#journeys.confirmed(id, position);
       this.#last = order;
-      return order;
+      return { ...order, position };
     });
   }
 
@@ -73,7 +74,7 @@ export class Till {
   }
 
   #requireRoom(): void {
-    if (!this.#hasRoom) throw new Error("Too many orders are waiting. Restart the dead nodes, or start a worker.");
+    if (!this.#hasRoom) throw new Error("The shop did not take this order, because too many others were waiting.");
   }
 
   #inTurn<T>(send: () => Promise<T>): Promise<T> {
@@ -85,14 +86,9 @@ export class Till {
 
   async #send(order: Order): Promise<MessageId> {
     for (;;) {
-      try {
-        const receipt = await shop.placeOrder(this.#client, order);
-        this.problem = undefined;
-        return receipt;
-      } catch (error) {
-        this.problem = String(error);
-        await pause(INTERVAL_MS);
-      }
+      const receipt = await this.problem.watch(() => shop.placeOrder(this.#client, order)).catch(() => undefined);
+      if (receipt !== undefined) return receipt;
+      await pause(INTERVAL_MS);
     }
   }
 }

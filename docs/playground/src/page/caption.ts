@@ -16,40 +16,32 @@ const GUIDES = {
 
 export type Guide = keyof typeof GUIDES;
 
-const NO_BROKER = { soFar: "No broker is left to own the topic, so no order moves." };
+const NO_BROKER = "No broker is left to own the topic, so no order moves.";
 
 /** The text below the diagram: what the latest action has caused, and what keeps the orders waiting. */
 export class Caption {
   readonly #demo: Demo;
-  #story: Story | undefined;
+  #story: Story = () =>
+    "A broker routes the orders, and bookies store them. Click a broker, a bookie or a worker to kill it.";
 
   constructor(demo: Demo) {
     this.#demo = demo;
-    void this.tell(
-      "Faults",
-      () => () =>
-        "A broker routes the orders, and bookies store them. Click a broker, a bookie or a worker to kill it.",
-    );
   }
 
   /** Runs an action, and tells its story until the next action begins. */
   async tell(guide: Guide, act: () => Story | Promise<Story>): Promise<void> {
-    const waiting: Story = () => ({ soFar: "Waiting for the cluster …" });
+    const waiting: Story = () => "Waiting for the cluster …";
     this.#story = waiting;
     fill("guide", guide);
     byId("guide").setAttribute("href", `../guides/${GUIDES[guide]}`);
     const story = await (async () => act())().catch((error: Error) => () => error.message);
-    if (this.#story !== waiting) return;
-    this.#story = story;
-    this.refresh();
+    if (this.#story === waiting) this.#story = story;
   }
 
+  /** Call this together with the diagram's `refresh`, so that both show the same moment. */
   refresh(): void {
     fill("problem", obstacleOf(this.#demo));
     // Every story relies on what a broker reports.
-    const sentence = this.#demo.brokers.living === 0 ? NO_BROKER : this.#story?.();
-    if (sentence === undefined) return;
-    if (typeof sentence === "string") this.#story = undefined;
-    fill("story", typeof sentence === "string" ? sentence : sentence.soFar);
+    fill("story", this.#demo.brokers.living === 0 ? NO_BROKER : this.#story());
   }
 }

@@ -16,9 +16,11 @@ import { byId, placeOf } from "./elements.ts";
 /** Connects the diagram's buttons to the demo. Each one also opens the view of the console that shows its effect. */
 export function connectControls(demo: Demo, caption: Caption, show: (view: string) => void): void {
   const { crew, till, inspector, brokers, bookies } = demo;
+  let latest: Event | undefined;
   const action =
     (view: string, guide: Guide, act: (event: Event) => Story | Promise<Story>) =>
     (event: Event): void => {
+      latest = event;
       show(view);
       void caption.tell(guide, () => act(event));
     };
@@ -60,9 +62,18 @@ export function connectControls(demo: Demo, caption: Caption, show: (view: strin
   });
   byId("own-order").onsubmit = action(VIEWS.messages, "The web console", async (event) => {
     event.preventDefault();
-    const { id, item } = await till.order({ item: byId<HTMLInputElement>("item").value });
-    return () => `The broker has stored order ${id}, and the console below shows it: ${item}`;
+    const { id, item, position } = await till.order({ item: byId<HTMLInputElement>("item").value });
+    const message = String(position ?? "");
+    // After an outage, the visitor can have moved on to another action.
+    if (event === latest) show(`${VIEWS.messages}&${new URLSearchParams({ filter: `value.id = ${id}`, message })}`);
+    return () => `The broker has stored order ${id}: ${item}`;
   });
+  // The console lies below the diagram, which shows what becomes of the order.
+  inspector.onReturn = (orderId) => {
+    void caption.tell("Dead letters", () => failureStory(demo, orderId));
+    const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
+    byId("stage").scrollIntoView({ block: "nearest", behavior: isCalm ? "instant" : "smooth" });
+  };
 
   byId<HTMLFieldSetElement>("diagram").disabled = false;
 }

@@ -28,7 +28,7 @@ export class Diagram {
     const backlog = inspector.placement?.backlog;
     fill("backlog", backlog === undefined ? "no answer" : `backlog ${backlog}`);
     byId("backlog").classList.toggle("some", backlog === undefined || backlog > 1);
-    showCount("letters", counts.dead);
+    showCount("letters", inspector.openLetters);
 
     const nodes = nodesOf(this.#demo);
     for (const node of nodes) showNode(node);
