@@ -55,7 +55,8 @@ export function DeleteTopicDialog({ topic, partitions, onClose }: DeleteTopicPro
       // The broker also refuses because of a console that only shows the messages.
       const parts = /(active|connected) producers/.test(error.reason) ? await partsOf(cluster, [topic]) : [];
       const isViewed = parts.some(({ stats }) => Object.keys(stats.subscriptions).some(isViewer));
-      if (!isViewed || deletionLoss(parts).hasClients) throw error;
+      const isReplicated = parts.some(({ stats }) => Object.keys(stats.replication ?? {}).length > 0);
+      if (!isViewed || isReplicated || deletionLoss(parts).hasClients) throw error;
       await deleteTopic(topic, partitions, true).run(cluster, ...rest);
     });
   const change = { ...plain, run };

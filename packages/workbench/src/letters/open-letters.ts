@@ -102,8 +102,13 @@ export async function findLetter(cluster: Cluster, message: SeenMessage): Promis
 }
 
 /** Resolves with the messages of an entry, without a reader. Resolves with `undefined` if they are not shown. */
-async function peek({ admin }: Cluster, topic: string, nth: number): Promise<(StoredMessage & Marked)[] | undefined> {
-  const messages = admin.subscriptions.examine(topic, "earliest", nth, { timeoutMs: ENTRY_MS });
+async function peek(
+  { admin }: Cluster,
+  topic: string,
+  from: "earliest" | "latest",
+  nth: number,
+): Promise<(StoredMessage & Marked)[] | undefined> {
+  const messages = admin.subscriptions.examine(topic, from, nth, { timeoutMs: ENTRY_MS });
   return (await messages.catch(() => undefined))?.map((message) => {
     // Older brokers send the properties as headers, whose names lose their case.
     const properties = Object.entries(message.properties).map(([name, value]) => [name.toUpperCase(), value]);
@@ -111,11 +116,11 @@ async function peek({ admin }: Cluster, topic: string, nth: number): Promise<(St
   });
 }
 
-/** Resolves with the message by which to judge a topic: an open one of the first partition that has one. */
+/** Resolves with the message by which to judge a topic: the newest one of the first partition that shows one. */
 export async function tellingMessage(cluster: Cluster, names: readonly string[]): Promise<Marked | undefined> {
   for (const name of names) {
-    const [stretch] = await stretchesOf(cluster, [name]);
-    if (stretch !== undefined) return (await peek(cluster, name, stretch.sample.at(-1) ?? 1))?.[0];
+    const [message] = (await peek(cluster, name, "latest", 1)) ?? [];
+    if (message !== undefined) return message;
   }
   return undefined;
 }
@@ -148,7 +153,9 @@ export async function countOpenLetters(
   const all = stretches.flatMap((stretch) => stretch.sample.map((at) => ({ stretch, at })));
   const counts = await each(all.slice(0, isLarge ? 1 : SAMPLE_MAX), async ({ stretch, at }) => {
     const isOpen = opennessIn(stretch);
-    const letters = (await peek(cluster, stretch.name, at))?.filter((one) => sourceOf(one) && isOpen(one.messageId));
+    const letters = (await peek(cluster, stretch.name, "earliest", at))?.filter(
+      (one) => sourceOf(one) && isOpen(one.messageId),
+    );
     return letters?.reduce((sum, { chunk }) => sum + 1 / (chunk?.count ?? 1), 0) ?? 1;
   });
   const isUnmarked = entries > 0 && stretches.every(({ cursor }) => cursor.markDeletePosition === "");
