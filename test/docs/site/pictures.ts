@@ -7,6 +7,7 @@ import { startBilling } from "../../../examples/start/src/billing.ts";
 import { orders } from "../../../examples/start/src/topics.ts";
 import { root } from "../../support/bundle.ts";
 import { launchChromium } from "../../support/chromium.ts";
+import { outputOf } from "../../support/process.ts";
 import { startPlaygroundSite } from "./playground-site.ts";
 
 await using browser = await launchChromium();
@@ -20,6 +21,9 @@ async function open(url: string, colorScheme: "light" | "dark") {
 }
 
 await using cluster = await startCluster();
+const addresses = ["--url", cluster.serviceUrl, "--admin-url", cluster.adminUrl];
+const apply = ["--conditions=source", "packages/server/src/cli.ts", "apply", "examples/start/src/topics.ts"];
+await outputOf(process.execPath, [...apply, ...addresses], root);
 await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
 await startBilling(client);
 await client.send(orders, { customer: "Ada", item: "plums" });

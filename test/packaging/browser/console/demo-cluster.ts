@@ -50,8 +50,8 @@ export async function startDemoCluster(): Promise<DemoCluster> {
       messageListener: async (message, consumer) => {
         const { quantity } = JSON.parse(message.text()) as Order;
         if (quantity === 13) consumer.negativeAcknowledge(message);
-        // This worker never acknowledges one of its messages, which blocks all later messages with the same key.
-        else if (message.key !== "customer-7" || consumerName !== "worker-2") await consumer.acknowledge(message);
+        // One worker never acknowledges the messages of this key.
+        else if (message.key !== "customer-7") await consumer.acknowledge(message);
       },
     });
   }
