@@ -218,6 +218,17 @@ export function testReturns(test: ReturnType<typeof testIn>): void {
     expect(await scene.values("--dead-letter-topic", scene.named("attic"))).toEqual(["a letter"]);
   });
 
+  test("does not take the retries in a later partition for dead letters, if the first one is empty", async (scene) => {
+    const properties = { REAL_SUBSCRIPTION: "s", RECONSUMETIMES: "1" };
+    for (const name of ["later", "attic"]) await scene.admin.topics.createPartitioned(scene.named(name), 3);
+    for (const subscription of ["s", "other"])
+      await scene.admin.subscriptions.create(scene.named("later"), subscription);
+    await scene.bury("later-partition-1", ["a retry"], properties);
+    await scene.bury("attic-partition-1", ["a letter"], properties);
+    expect(await scene.values("--dead-letter-topic", scene.named("later"))).toEqual([]);
+    expect(await scene.values("--dead-letter-topic", scene.named("attic"))).toEqual(["a letter"]);
+  });
+
   test("finishes an interrupted return without a second copy, whatever the next one selects", async (scene) => {
     const all = numbered(30);
     await scene.admin.topics.createPartitioned(scene.named("jobs-s-DLQ"), 2);
