@@ -204,6 +204,19 @@ it("counts the open letters of a topic with any name, and leaves out those that 
   expect(await json("orders")).not.toHaveProperty("openLetters");
 });
 
+it("adds up the open letters of all partitions", async () => {
+  const properties = { REAL_TOPIC: "persistent://public/default/orders", ORIGIN_MESSAGE_ID: "1:1:-1" };
+  await admin.topics.createPartitioned("orders-billing-DLQ", 3);
+  await admin.subscriptions.create("orders-billing-DLQ", "dead-letters");
+  for (const partition of [1, 2, 2]) {
+    await using producer = await client.createProducer({ topic: `orders-billing-DLQ-partition-${partition}` });
+    await producer.send({ data: "a", properties });
+  }
+  expect((await topics())[1]).toMatch(/orders-billing-DLQ .* 3 open letters/);
+  expect((await topics("orders-billing-DLQ"))[1]).toContain("3 open letters");
+  expect(await json("orders-billing-DLQ")).toMatchObject({ openLetters: { count: 3, isEstimate: false } });
+});
+
 it("rejects the names that the console rejects", async () => {
   expect(await topics("create", "__mine")).toEqual([1, expect.stringContaining("belong to the cluster's own topics")]);
   expect(await topics("create", "orders-partition-3")).toEqual([1, expect.stringContaining("Only partitions have")]);
