@@ -46,6 +46,20 @@ it.each([
   expect(await stateOf(topic)).toEqual({ schemas: schemas.length, messages: 0 });
 });
 
+it.each(["", " \t", "\x1a"])("skips and counts the blank line %j in a file with a new schema", async (blank) => {
+  const topic = await topicWith();
+  await using folder = await mkdtempDisposable(join(tmpdir(), "import-"));
+  const file = join(folder.path, "a.jsonl");
+  const sendEndingWith = (n) => {
+    writeFileSync(file, [blank, textOf([line(FIRST, 1)]), blank, textOf([line(FIRST, n)]), blank].join("\r\n"));
+    return terminal.send(topic, [], { json: true, file });
+  };
+  expect(await sendEndingWith("many")).toBe(1);
+  expect(terminal.errors.join()).toMatch(/Line 4: .* 0 messages were sent/);
+  expect(await sendEndingWith(2)).toBe(0);
+  expect(await stateOf(topic)).toEqual({ schemas: 1, messages: 2 });
+});
+
 it("registers no schema for an invalid line of a pipe", async () => {
   const topic = await topicWith();
   expect(await terminal.send(topic, textOf([line(FIRST, "many")]), { json: true })).toBe(1);
@@ -97,4 +111,14 @@ it.each([0, 3])("reads a message by each form of its id, with %i partitions", as
   expect(await read(`:${partition}:2`)).toBeUndefined();
   await expect(read(":7:0")).rejects.toThrow("The topic has no partition 7");
   await expect(read("x")).rejects.toThrow("is not the id of a message");
+});
+
+it("finds a message in each partition by an id that names none", async () => {
+  const topic = topicNamed(await terminal.topic(3));
+  const ids = [];
+  for (const n of [0, 1, 2]) ids.push(await terminal.client.send(`${topic.name}-partition-${n}`, "a"));
+  const read = async ({ ledgerId, entryId }, end = "") =>
+    (await readMessage(cluster(), topic, `${ledgerId}:${entryId}${end}`))?.partition;
+  expect(await Promise.all(ids.map((id) => read(id)))).toEqual([0, 1, 2]);
+  expect(await read(ids[1], ":2"), "the id of another partition").toBeUndefined();
 });
