@@ -179,6 +179,8 @@ function Nodes({ kind, control, start, add }: NodesProps): ReactNode {
       <ul className="rows">
         {names.map((name, index) => {
           const isStopped = stopped.includes(name);
+          const has = ({ type, delayMs }: FaultRequest): boolean =>
+            !delayMs && control.faults.some((own) => own.type === type && (own.fields?.[kind] ?? 0) === index);
           return (
             <li key={name}>
               <span>
@@ -189,7 +191,7 @@ function Nodes({ kind, control, start, add }: NodesProps): ReactNode {
                 {actions.map(({ title: action, fault }) => (
                   <ActionButton
                     key={action}
-                    isDisabled={isStopped && action !== "Restart"}
+                    isDisabled={(isStopped && action !== "Restart") || has(fault)}
                     action={() => start({ ...fault, [kind]: index })}
                   >
                     {action}

@@ -65,31 +65,6 @@ it("lists a fault of a process only while that process lives, and still lets a t
   ]);
 });
 
-it("starts each state once, however the request names its nodes", async () => {
-  const { cluster, request, fault } = await start({ brokers: 2 });
-  const ids = [];
-  for (const body of [
-    { type: "pauseBroker", broker: 1 },
-    { type: "pauseBroker", broker: "broker-1" },
-    { type: "fillBookie" },
-    { type: "fillBookie", bookie: cluster.bookies[0].id },
-    { type: "fillBookie", bookie: 1 },
-    { type: "partition", a: "broker-0", b: ["broker-1"] },
-    { type: "partition", a: "broker-1", b: "broker-0" },
-    { type: "partition", a: "broker-1", b: "metadata" },
-    { type: "holdReceipt" },
-    { type: "holdReceipt" },
-    { type: "metadataUnavailable" },
-    { type: "metadataUnavailable" },
-  ]) {
-    ids.push((await fault(body)).id);
-  }
-  expect(ids).toEqual([1, 1, 2, 2, 3, 4, 4, 5, 6, 7, 8, 8]);
-  expect([cluster.faults.isPaused(1), cluster.bookies[0].bookie.readOnly]).toEqual([true, true]);
-  for (const id of [8, 1, 2]) await request("DELETE", `/faults/${id}`);
-  expect([cluster.faults.isPaused(1), cluster.bookies[0].bookie.readOnly]).toEqual([false, false]);
-});
-
 it("writes a failed restart into the test as a kill, and leaves out an invalid fault", async () => {
   const { source, fault } = await start({ brokers: 2, bookies: 2 });
   expect((await fault({ type: "restartBroker", broker: 7 })).status).toBe(400);

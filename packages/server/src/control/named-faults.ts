@@ -13,8 +13,6 @@ interface FaultType {
   start(faults: ClusterFaults, fields: Fields): Fault | undefined | Promise<Fault | undefined>;
   /** Returns the node whose process has the fault. The fault ends with that process. */
   nodeOf?(faults: ClusterFaults, fields: Fields): string;
-  /** Whether the fault is a state, to which a second start adds nothing. */
-  readonly isState?: true;
 }
 
 /** Returns the fields without the given names. */
@@ -46,12 +44,11 @@ const TYPES: Readonly<Record<FaultName, FaultType>> = {
     fields: ["command", ...FILTER],
     start: (faults, f) => faults.commands.hold(command(f), without(f, "command")),
   },
-  partition: { fields: ["a", "b"], start: (faults, f) => faults.partition(f.a as Nodes, f.b as Nodes), isState: true },
+  partition: { fields: ["a", "b"], start: (faults, f) => faults.partition(f.a as Nodes, f.b as Nodes) },
   pauseBroker: {
     fields: ["broker"],
     start: (faults, f) => faults.broker(f.broker ?? 0).pause(),
     nodeOf: brokerNode,
-    isState: true,
   },
   killBroker: { fields: ["broker"], start: (faults, f) => ended(faults.broker(f.broker ?? 0).kill()) },
   restartBroker: { fields: ["broker"], start: (faults, f) => ended(faults.broker(f.broker ?? 0).restart()) },
@@ -63,14 +60,12 @@ const TYPES: Readonly<Record<FaultName, FaultType>> = {
     fields: ["bookie"],
     start: (faults, f) => faults.bookie(f.bookie ?? 0).pause(),
     nodeOf: bookieNode,
-    isState: true,
   },
   slowBookie: { fields: ["bookie", "delayMs"], start: (faults, f) => faults.bookie(f.bookie ?? 0).slow(f.delayMs) },
   fillBookie: {
     fields: ["bookie"],
     start: (faults, f) => faults.bookie(f.bookie ?? 0).fill(),
     nodeOf: bookieNode,
-    isState: true,
   },
   killBookie: { fields: ["bookie"], start: (faults, f) => ended(faults.bookie(f.bookie ?? 0).kill()) },
   restartBookie: {
@@ -78,7 +73,7 @@ const TYPES: Readonly<Record<FaultName, FaultType>> = {
     start: (faults, f) => ended(faults.bookie(f.bookie ?? 0).restart(without(f, "bookie"))),
   },
   slowMetadata: { fields: ["delayMs"], start: (faults, f) => faults.metadata.slow(f.delayMs) },
-  metadataUnavailable: { fields: [], start: (faults) => faults.metadata.unavailable(), isState: true },
+  metadataUnavailable: { fields: [], start: (faults) => faults.metadata.unavailable() },
   expireSession: { fields: ["node"], start: (faults, f) => ended(faults.metadata.expireSession(f.node)) },
 };
 
@@ -102,26 +97,6 @@ interface Started {
   readonly fields: Fields;
   readonly fault: Fault;
   readonly process: { readonly dead: boolean } | undefined;
-}
-
-/** Returns whether two faults put the same process, or the same groups of nodes, into the same state. */
-function isSameState(one: Started, other: Started): boolean {
-  const groupsOf = ({ fields: { a, b } }: Started): string =>
-    [a, b]
-      .map((nodes) => [nodes].flat().sort().join())
-      .sort()
-      .join(" ");
-  return (
-    TYPES[one.type].isState === true &&
-    one.type === other.type &&
-    one.process === other.process &&
-    groupsOf(one) === groupsOf(other)
-  );
-}
-
-async function dispose(fault: Fault): Promise<void> {
-  if (Symbol.asyncDispose in fault) await fault[Symbol.asyncDispose]();
-  else fault[Symbol.dispose]();
 }
 
 interface FaultRecord {
@@ -156,10 +131,7 @@ export class NamedFaults {
     if (steps.length < STEPS_MAX) steps.splice(index, 0, step);
   }
 
-  /**
-   * Starts a fault, or returns the one that has already caused the same state. Rejects with a `TypeError` for an unknown
-   * type or an invalid field.
-   */
+  /** Starts a fault. Rejects with a `TypeError` for an unknown type or an invalid field. */
   async start({ type, ...fields }: Record<string, unknown>): Promise<FaultInfo> {
     if (!Object.hasOwn(TYPES, String(type))) {
       throw new TypeError(
@@ -186,15 +158,8 @@ export class NamedFaults {
       this.note({ type: name, fields }, record, index);
       return { type: name };
     }
-    const started = { type: name, fields, fault, process };
-    const [existing] = [...record.active].find(([, other]) => isSameState(started, other)) ?? [];
-    if (existing !== undefined) {
-      const info = this.#infoOf(existing);
-      await dispose(fault);
-      return info;
-    }
     const id = ++this.#lastId;
-    record.active.set(id, started);
+    record.active.set(id, { type: name, fields, fault, process });
     this.note({ type: name, fields, id }, record);
     return this.#infoOf(id);
   }
@@ -204,7 +169,8 @@ export class NamedFaults {
     const { fault } = this.#existing(id);
     const record = this.#record;
     record.active.delete(id);
-    await dispose(fault);
+    if (Symbol.asyncDispose in fault) await fault[Symbol.asyncDispose]();
+    else fault[Symbol.dispose]();
     this.note({ type: "end", id }, record);
   }
 
