@@ -191,6 +191,7 @@ export class LineEncoder {
     }
     try {
       if (kept !== undefined && source !== undefined) return encodeValue(source, value, notation);
+      if (schema === undefined && this.#sender.schema?.type === "JSON") return this.#target.fromText(value);
       // The topic's schema can have a decimal where that of the line has a text.
       return encodeValue(this.#target, value, notation === "raw" ? "unknown" : notation);
     } catch (error) {

@@ -117,11 +117,7 @@ function textCodec(read: (data: Uint8Array) => string | undefined): ValueCodec {
 function jsonCodec(info: SchemaInfo, { client }: CodecLibraries): ValueCodec {
   const checked = client.autoProduceSchema().bind?.(info) as Schema<Uint8Array>;
   const checkEvents = eventChecker(new TextDecoder().decode(info.schema), info.properties);
-  const fromJson = (source: string): Encoded => {
-    const data = checked.encode(toUtf8(source));
-    checkEvents?.(source);
-    return { data };
-  };
+  const fromJson = (source: string): Encoded => ({ data: checked.encode(toUtf8(source)) });
   return {
     isText: true,
     toJson(data) {
@@ -130,7 +126,12 @@ function jsonCodec(info: SchemaInfo, { client }: CodecLibraries): ValueCodec {
       return text;
     },
     fromJson,
-    fromText: fromJson,
+    // Only what a user types must be a whole event. A copy or a test's seed can be a bad one on purpose.
+    fromText(text) {
+      const encoded = fromJson(text);
+      checkEvents?.(text);
+      return encoded;
+    },
   };
 }
 

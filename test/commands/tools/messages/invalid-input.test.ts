@@ -100,6 +100,14 @@ it("refuses an event of a union without its required field", async () => {
   expect(await terminal.send(topic, (await terminal.tail(topic, { json: true })).join(), { json: true })).toBe(0);
   expect(await terminal.send(topic, ['{"type":"lost"}', '{"type":"paid"}'])).toBe(1);
   expect(terminal.errors.at(-1)).toMatch(/Message 2: .*amount is missing/);
+  expect(await terminal.send(topic, '{"value":{"type":"paid"}}', { json: true })).toBe(1);
+  // A copy keeps a bad event, and a test can seed one.
+  const [exported] = await terminal.tail(topic, { json: true });
+  const copy = { schema: JSON.parse(exported).schema, value: { type: "paid" } };
+  expect(await terminal.send(topic, JSON.stringify(copy), { json: true })).toBe(0);
+  await terminal.cluster.seed([{ topic, messages: [{ value: { type: "paid" } }] }]);
+  const values = (await terminal.tail(topic, { json: true })).map((text) => JSON.parse(text).value);
+  expect(values.slice(-2)).toEqual([{ type: "paid" }, { type: "paid" }]);
 });
 
 it.each([0, 3])("reads a message by each form of its id, with %i partitions", async (partitions) => {
