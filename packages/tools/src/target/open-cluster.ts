@@ -7,6 +7,7 @@ import { failure } from "../command.ts";
 import { authenticationOf, certificateAuthentication } from "./authentication.ts";
 import { watchFirstConnection } from "./first-connection.ts";
 import { printedCommand } from "./printed-command.ts";
+import { withinRateLimit } from "./rate-limit.ts";
 import {
   line,
   noAnswer,
@@ -123,7 +124,7 @@ export function adminOptionsOf(
   return {
     serviceUrl,
     authenticateRedirects: true,
-    runtime,
+    runtime: { ...runtime, network: withinRateLimit(runtime) },
     ...(authentication === undefined ? {} : { authentication }),
     ...(tls === undefined ? {} : { tls }),
   };
