@@ -147,7 +147,7 @@ async function warningsOf({ command }, intercept) {
   expect(writes).toEqual([]);
   const subjects = {
     unload: "topics unload orders`",
-    finish: "finish their backlog before",
+    finish: "finish their backlog first",
     commits: "If a transaction",
   };
   return Object.keys(subjects).filter((subject) => text.includes(subjects[subject]));
@@ -183,3 +183,19 @@ test(
   },
   { transactionCoordinatorEnabled: false },
 );
+
+test("waits for a rate limit of the admin API, and moves each partition once", async (s) => {
+  await s.publish(0, 1, 2, 6, 7);
+  await s.publish(1, 3, 8);
+  await s.skipAll();
+  const served = new Map();
+  const intercept = (_, pass) => {
+    const second = Math.floor(s.clock.now() / 1000);
+    served.set(second, (served.get(second) ?? 0) + 1);
+    return served.get(second) > 2 ? new Response("", { status: 429 }) : pass();
+  };
+  const run = await s.command(["replay", "orders", "-s", "billing", "--since", s.at(5), "--yes"], { intercept });
+  expect([run.code, run.text.includes("Warning"), await backlogsOf(s)]).toEqual([0, false, [2, 1]]);
+  const refusing = () => new Response("", { status: 429 });
+  expect(await s.command(["topics", "orders"], { intercept: refusing })).toMatchObject(said(1, "429"));
+});

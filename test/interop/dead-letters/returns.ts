@@ -216,6 +216,8 @@ export function testReturns(test: ReturnType<typeof testIn>): void {
     await scene.bury("attic", ["a letter"], { REAL_SUBSCRIPTION: "s", RECONSUMETIMES: "1" });
     expect(await scene.values("--dead-letter-topic", scene.named("later"))).toEqual([]);
     expect(await scene.values("--dead-letter-topic", scene.named("attic"))).toEqual(["a letter"]);
+    await scene.admin.subscriptions.create(scene.named("later"), "dead-letters");
+    expect(await scene.values("--dead-letter-topic", scene.named("later"))).toEqual(["a retry"]);
   });
 
   test("does not take the retries in a later partition for dead letters, if the first one is empty", async (scene) => {

@@ -143,6 +143,23 @@ it("clears a backlog, and seeks to the earliest message since a time although ti
   for (const text of texts.slice(1)) expect((await consumer.receive(30_000)).text()).toBe(text);
 });
 
+it("warns before a seek over a partly acknowledged batch, and its remedy brings the whole batch", async () => {
+  const { client, admin, view, dialog, click, confirm } = await start();
+  const options = { topic: "batches", subscription: "s", type: "Shared", ackReceiptEnabled: true };
+  const worker = await client.subscribe(options);
+  const producer = await client.createProducer({ topic: "batches", batchingMaxPublishDelayMs: 60_000 });
+  await Promise.all([...["a", "b", "c"].map((text) => producer.send(text)), producer.flush()]);
+  await worker.acknowledge(await worker.receive(30_000));
+  await worker.close();
+  await view.open("topic/subscriptions?topic=batches");
+  await click("Seek…");
+  await dialog.getByText(/leaves out the acknowledged messages.* topics unload/).waitFor();
+  await confirm("Move the subscription");
+  await admin.topics.unload("batches");
+  await using consumer = await client.subscribe(options);
+  for (const text of ["a", "b", "c"]) expect((await consumer.receive(30_000)).text()).toBe(text);
+});
+
 it("uploads a schema, and imports a file only if all its lines fit", async () => {
   const { client, admin, page, view, dialog, click, confirm } = await start();
   const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });

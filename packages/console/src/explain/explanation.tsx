@@ -1,15 +1,13 @@
-import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { ReactNode } from "react";
-import { useIsLetterTopic } from "../cluster/messages/use-letters.ts";
 import { useExplanation } from "../cluster/subscriptions/use-explanation.ts";
 import { topicView, ViewLink } from "../views/view-state.tsx";
 
 /** Explains why a subscription receives no messages, and what to do. Shows nothing while all is well. */
 export function ExplanationSection({ topic, subscription }: { topic: TopicRef; subscription: string }): ReactNode {
   const explanation = useExplanation(topic, subscription);
-  const isLetterTopic = useIsLetterTopic(topic);
   if (explanation === undefined) return null;
-  const keepsLetters = explanation.reason === "NoConsumers" && isLetterTopic;
+  const keepsLetters = explanation.reason === "NoConsumers" && isLetterTopic(topic, [subscription]);
   return (
     <div className="map">
       <p className="why" role="status">

@@ -31,6 +31,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   const [filterText, setFilterText] = useViewState("filter");
   const [backText, setBack] = useViewState("back");
   const [selected, select] = useViewState("message");
+  const [, setAfter] = useViewState("after");
   const [isPaused, setPaused] = useState(false);
   const { filter, problem } = useFilter(useSettled(filterText, 400), topic);
   const entriesBack = Number(backText) || (filterText.trim() === "" ? BACK : FILTERED_BACK);
@@ -39,6 +40,10 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: Another start or filter ends the pause.
   useEffect(() => setPaused(false), [reading, filter]);
   const state = useFeed({ topic, matches: filter.matches, reading, isPaused });
+  const filterAnew = (text: string): void => {
+    setAfter("");
+    setFilterText(text);
+  };
   const states = useStateColumn(topic, state.messages);
   const isForward = "start" in reading && reading.start.kind !== "newest";
   const oldestFirst = isForward ? state.messages : [...state.messages].reverse();
@@ -47,7 +52,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   return (
     <div className={selected === "" ? "" : "split"}>
       <section className="card" aria-label="Messages">
-        <FilterBar text={filterText} onChange={setFilterText} problem={problem}>
+        <FilterBar text={filterText} onChange={filterAnew} problem={problem}>
           {choice}
           <button type="button" onClick={() => setPaused(!isPaused)}>
             {isPaused ? "Continue" : "Pause"}

@@ -119,6 +119,8 @@ function effectText(plan: SkipPlan, hasConsumers: boolean): string {
     entries > listed.length && `The list shows the first ${listed.length}, and the last is ${keyOf(last)}.`,
     has("archived") &&
       "Archived entries are intact. To receive them, restore their ledger in the object storage instead.",
+    plan.joining?.type === "Exclusive" &&
+      "Older entries stay. A consumer that names the type Exclusive gets them at once, even if they are delayed.",
     has("unreadable") && "If an unreadable entry is a chunk, skip all chunks of its message.",
     ENTRY_HELP,
     hasConsumers && STILL_PROCESSED,

@@ -2,14 +2,17 @@ import { counted } from "@pulsewire/runtime/units";
 import { ifAllowed } from "@pulsewire/workbench/admin/requests";
 import { type Backlog, countBacklog, dropCounted } from "@pulsewire/workbench/subscriptions/backlog";
 import { type SeekPreview, type SeekTarget, seek, seekEffect } from "@pulsewire/workbench/subscriptions/seek";
+import { transactionWarnings } from "@pulsewire/workbench/subscriptions/transaction-limits";
 import { readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
-import { publishTimes } from "@pulsewire/workbench/topics/entry-reads";
+import { type PublishTimes, publishTimes } from "@pulsewire/workbench/topics/entry-reads";
 import { STILL_PROCESSED } from "@pulsewire/workbench/topics/loss";
 import { RETURNED } from "@pulsewire/workbench/topics/own-subscriptions";
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
+import { useControl } from "../cluster/access/control.ts";
 import { type Change, type Question, usePreview } from "../cluster/access/use-preview.ts";
+import { commandLine } from "../cluster/changes/change.ts";
 import { deleteSubscription, retryTopicToLeave } from "../cluster/changes/resources.ts";
 import { Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
@@ -50,6 +53,7 @@ function localTime(ms: number): string {
 function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: DialogProps): ReactNode {
   const [place, setPlace] = useState<"earliest" | "latest" | "time">("time");
   const shown = useCluster();
+  const isPulsewire = Boolean(useControl().data);
   const nowMs = shown.earlierNow();
   // The preview counts again and again, but reads each entry once.
   const [times] = useState(() => publishTimes(shown.admin));
@@ -62,7 +66,14 @@ function SeekDialog({ topic, partitions, subscription, hasConsumers, onClose }: 
   const question: Question<SeekPreview> = {
     inputs: target,
     unchecked: change,
-    read: (cluster) => seekEffect(cluster, topic, partitions, subscription, target, times),
+    async read(cluster, signal) {
+      const untilClosed: PublishTimes = (...at) => (signal?.aborted ? Promise.reject(signal.reason) : times(...at));
+      const effect = await seekEffect(cluster, topic, partitions, subscription, target, untilClosed);
+      const moving = isPulsewire ? [] : effect.parts.filter(({ again, kept }) => again + kept > 0);
+      const unload = commandLine(["admin", "topics", "unload", topic.name], cluster.url);
+      const limits = await transactionWarnings(cluster.admin, subscription, moving, unload);
+      return { ...effect, doubts: [...effect.doubts, ...limits] };
+    },
     describe: (effect) => ({
       text: effectText(effect, hasConsumers),
       change,

@@ -1,8 +1,8 @@
-import { deadLetterTopic } from "@pulsewire/protocol/letters";
+import { deadLetterTopic, KEEPING_SUBSCRIPTION } from "@pulsewire/protocol/letters";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { counted, formatCount } from "@pulsewire/runtime/units";
 import { unfinishedText } from "@pulsewire/workbench/letters/waiting-copies";
-import { isLetterTopic, wholeName } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, isRetryTopic, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 import { topicNamed } from "../target/find-topic.ts";
@@ -33,6 +33,10 @@ export function runDeadLetters(
     const given = options.deadLetterTopic;
     const places = await findLetters(cluster, origin, { given, needsOrigin: options.redrive === true });
     if (given === undefined) for (const line of searchedText(places)) note(line);
+    if (places.areCopies && !places.letterTopics.every(isRetryTopic)) {
+      const remedy = `If it has dead letters instead, give it the subscription ${KEEPING_SUBSCRIPTION}`;
+      note(`${given} counts as a retry topic of ${subscription}, so only returned letters are listed. ${remedy}.`);
+    }
     if (places.letterTopics.length === 0) {
       const advice = isLetterTopic(origin.topic) ? USAGE : "Name another topic with --dead-letter-topic";
       note(`${deadLetterTopic(origin.topic.name, subscription)} does not exist. ${advice}.`);

@@ -4,6 +4,7 @@ import { counted, formatDuration } from "@pulsewire/runtime/units";
 import { each } from "@pulsewire/workbench/admin/requests";
 import { seekToEntry } from "@pulsewire/workbench/subscriptions/seek";
 import { CHECKED, doubtsIn } from "@pulsewire/workbench/subscriptions/time-search";
+import { transactionWarnings } from "@pulsewire/workbench/subscriptions/transaction-limits";
 import { isScalable, readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
 import { publishTimes } from "@pulsewire/workbench/topics/entry-reads";
 import { entriesOf } from "@pulsewire/workbench/topics/positions";
@@ -29,7 +30,6 @@ import {
   safeTime,
   searchAll,
 } from "./replay-plan.ts";
-import { transactionWarnings } from "./transaction-limits.ts";
 
 /** The options of `pulsewire replay`. */
 export interface ReplayOptions extends TargetOptions {

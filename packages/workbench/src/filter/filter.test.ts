@@ -302,6 +302,9 @@ test.each([
   ["time >= 2027-01-08 apples", true],
   ['time >= 2027-01-08 "23:45"', true],
   ["time > 1d 23:45", true],
+  ["time > 2027-01-08 2:18 PM and time < 2027-01-08 2:19 pm apples", true],
+  ["time > 2027-01-07 12:00 UTC and time < 2027-01-10 12:00 +01:00", true],
+  ["time > 1d UTC", false],
   ["key != 2027-01-08 14:18", false],
 ])("reads the local time in %s", (filter, expected) => {
   const publishTime = new Date(2027, 0, 8, 14, 18, 33, 151).getTime();

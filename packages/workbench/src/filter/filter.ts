@@ -48,6 +48,13 @@ export function compileFilter(text: string, nowMs: number, doubted: ReadonlySet<
   };
 }
 
+/** The words that continue a time, each with the end of the text before it. */
+const TIME_PARTS = [
+  [/\d([-/])\d+\1\d+$/, /^\d\d?:\d\d/],
+  [/:[\d.]+$/, /^[ap]m$/i],
+  [/:[\d.]+( [ap]m)?$/i, /^(UTC|GMT|[-+]\d\d:?\d\d)$/],
+] as const;
+
 class Parser {
   readonly paths = new Set<string>();
   readonly comparisons: Comparison[] = [];
@@ -177,13 +184,15 @@ class Parser {
     return compare(field, operator, value.text, value.kind === "quoted", order);
   }
 
-  /** Takes a value for a field. A date with a space before its time is one value if the field is a time. */
+  /** Takes a value for a field. A date, its time and its zone are one value if the field is a time. */
   #value(name: Token, what: string): Token {
-    const value = this.#take(what);
-    const next = this.#tokens[this.#next];
-    const isDay = isTime(name.text) && value.kind === "word" && /\d([-/])\d+\1\d+$/.test(value.text);
-    if (!isDay || next?.kind !== "word" || !/^\d\d?:\d\d/.test(next.text)) return value;
-    return { ...value, text: `${value.text} ${this.#take(what).text}`, end: next.end };
+    let value = this.#take(what);
+    for (const [before, part] of isTime(name.text) && value.kind === "word" ? TIME_PARTS : []) {
+      const next = this.#tokens[this.#next];
+      if (next?.kind === "word" && before.test(value.text) && part.test(next.text))
+        value = { ...value, text: `${value.text} ${this.#take(what).text}`, end: next.end };
+    }
+    return value;
   }
 
   /** Parses a duration before now, or a date. */

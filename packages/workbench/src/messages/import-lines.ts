@@ -49,6 +49,9 @@ export async function checkLines(cluster: Cluster, topic: TopicRef, lines: reado
   const schemas = types.length === 1 ? `the ${types[0]} schema` : `${types.length} schemas`;
   return [
     `The import registers ${schemas} of the lines. Clients with an incompatible schema are rejected from then on.`,
+    ...(types.length > 1
+      ? ["If they conflict with each other, the lines of the later one fail or lose their schema."]
+      : []),
     ...notices,
   ];
 }

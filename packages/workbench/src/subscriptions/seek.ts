@@ -1,9 +1,9 @@
 /** Counts what the move of a subscription repeats and drops, and moves it. */
 import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
-import { each, ifExists } from "../admin/requests.ts";
+import { each } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
-import { readTopic, sumOf } from "../topics/contents.ts";
+import { readLogs, readTopic, sumOf } from "../topics/contents.ts";
 import { type PublishTimes, publishTimes } from "../topics/entry-reads.ts";
 import {
   cursorOf,
@@ -14,9 +14,11 @@ import {
   openRuns,
   positionAt,
 } from "../topics/positions.ts";
+import { subscriptionsIn } from "../topics/subscriptions.ts";
 import { partitionIndex, partitionNames, type TopicRef } from "../topics/topic-name.ts";
 import type { OpenEntries } from "./backlog.ts";
 import { doubtsIn, searchTime } from "./time-search.ts";
+import type { Rewind } from "./transaction-limits.ts";
 
 /** Where to move a subscription: to an end of the topic, or to a time in ms since 1970. */
 export type SeekTarget = "earliest" | "latest" | number;
@@ -32,7 +34,7 @@ export interface SeekEffect {
 }
 
 /** The effect in all partitions. `doubts` are sentences that say why a search by time can be wrong. */
-export type SeekPreview = SeekEffect & { readonly doubts: readonly string[] };
+export type SeekPreview = SeekEffect & { readonly doubts: readonly string[]; readonly parts: readonly Rewind[] };
 
 /** Returns what happens in one partition when a subscription continues at the entry with a number, counted from 0. */
 export function effectAt({ sizes, runs }: OpenEntries, start: number): SeekEffect {
@@ -50,19 +52,21 @@ export async function seekEffect(
   target: SeekTarget,
   times: PublishTimes = publishTimes(admin),
 ): Promise<SeekPreview> {
-  const found = await each(partitionNames(topic, partitions), async (name) => {
-    const log = await ifExists(admin.topics.internalStats(name));
+  const logs = await readLogs(admin, (await readTopic(admin, topic.name, { partitions }))?.parts ?? []);
+  const found = await each(logs, async ({ name, stats: all, log }) => {
+    const stats = subscriptionsIn(all).get(subscription);
     const cursor = log && cursorOf(log.cursors, subscription);
-    if (log === undefined || cursor === undefined) return [];
+    if (stats === undefined || log === undefined || cursor === undefined) return [];
     const sizes = ledgerSizes(log);
     const search =
       typeof target === "number"
         ? await searchTime(admin, { name, log }, target, times)
         : { start: target === "earliest" ? 0 : entriesOf(sizes) };
-    return { ...search, ...effectAt({ sizes, runs: openRuns(sizes, cursor) }, search.start) };
+    return { ...search, place: { name, stats }, ...effectAt({ sizes, runs: openRuns(sizes, cursor) }, search.start) };
   });
-  const total = (field: keyof SeekEffect): number => sumOf(found.flat(), (effect) => effect[field]);
-  return { again: total("again"), skipped: total("skipped"), kept: total("kept"), doubts: doubtsIn(found.flat()) };
+  const parts = found.flat();
+  const total = (field: keyof SeekEffect): number => sumOf(parts, (effect) => effect[field]);
+  return { again: total("again"), skipped: total("skipped"), kept: total("kept"), doubts: doubtsIn(parts), parts };
 }
 
 /** Moves a subscription on all partitions that have it. Brokers delete idle partitions, and keep the topic. */

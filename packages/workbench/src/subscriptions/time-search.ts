@@ -10,6 +10,9 @@ import { entriesOf, ledgerSizes } from "../topics/positions.ts";
 /** Number of entries that are checked on each side of the binary search's result. */
 export const CHECKED = 100;
 
+/** Each read fetches a whole entry, and several partitions are searched at a time. */
+const READS_AT_ONCE = 5;
+
 /** The messages of several producers overtake each other by less than this on an ordinary day, in ms. */
 const OVERTAKING_MS = 1000;
 
@@ -37,7 +40,7 @@ export async function searchTime(
   const numbers = Array.from({ length: end - from }, (_, nth) => from + nth);
   const nearest = numbers.toSorted((a, b) => Math.abs(a - found) - Math.abs(b - found));
   const timeAt = (index: number): ReturnType<PublishTimes> => times(name, sizes, index);
-  await each(nearest, timeAt);
+  await each(nearest, timeAt, READS_AT_ONCE);
   const checked = await Promise.all(numbers.map(timeAt));
   // For an entry without a time, the binary search's result stands.
   const first = checked.findIndex((time, nth) => (typeof time === "number" ? time >= sinceMs : from + nth >= found));
@@ -58,6 +61,6 @@ export function doubtsIn(searches: readonly TimeSearch[]): string[] {
     searches.some(({ isDisordered }) => isDisordered) &&
       `Publish times are out of order, so older messages can come too. The search checks ${CHECKED} entries on each side of its result, and can miss a message that lies farther away.`,
     unknown > 0 &&
-      `The admin API did not show ${counted(unknown, "entry", "entries")} near that time, so the search can be inexact.`,
+      `The admin API did not show ${counted(unknown, "entry", "entries")} near that time, so older messages can come too, and the order of times is unchecked.`,
   ].filter((text) => text !== false);
 }

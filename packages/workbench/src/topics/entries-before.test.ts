@@ -45,9 +45,23 @@ it.each([
   ["the last entry of a compacted topic", COMPACTED, ["5:2"], 41, [4, 5]],
   ["an entry before an earlier one", COMPACTED, ["5:0"], 35, [4, 4]],
   ["the entry at the limit", COMPACTED, ["5:1"], 35, [2, 4]],
+  ["old entries that an earlier one follows", COMPACTED, ["3:0", "3:1", "5:0"], 35, [4, 4]],
   ["all entries", COMPACTED, ["3:0", "3:1", "5:0", "5:1", "5:2"], 25, [0, 5]],
 ])("counts an unknown time only for a loss: %s", async (_, more, unknown, timeMs, counts) => {
   const admin = adminAnswering({ ledgerId: 5, entryId: 2 }, unknown);
   const count = (isLoss) => entriesBefore(admin, "orders", { ...LOG, ...more }, timeMs, { isLoss });
   expect([await count(false), await count(true)]).toEqual(counts);
+});
+
+it.each([
+  [990, 600, 990],
+  [610, 600, 610],
+  [100, 600, 0],
+])("finds the entry %i of a compacted topic whose first %i entries get no answer", async (timeMs, silent, count) => {
+  const examine = async (_name, _from, nth) => {
+    if (nth <= silent) throw new Error("no answer");
+    return [{ publishTime: nth - 1, messageId: { ledgerId: 3, entryId: nth - 1 } }];
+  };
+  const log = { ledgers: [{ ledgerId: 3, entries: 1000 }], ...COMPACTED };
+  expect(await entriesBefore({ subscriptions: { examine } }, "orders", log, timeMs)).toBe(count);
 });

@@ -8,8 +8,8 @@ import { keyOf, type LedgerSize, type Position, positionAt } from "./positions.t
 /** Time after which an entry counts as unknown, in ms. */
 export const ENTRY_MS = 3000;
 
-/** Number of reads without an answer after which the other entries of a partition are unknown too. */
-export const UNANSWERED_MAX = 10;
+/** Number of reads in a row without an answer after which the other entries of a partition are unknown too. */
+const UNANSWERED_MAX = 10;
 
 /** Resolves with `undefined` for an unknown entry. `index` counts the entries of `sizes` from 0. */
 export type EntryReads<T> = (name: string, sizes: readonly LedgerSize[], index: number) => Promise<T | undefined>;
@@ -27,10 +27,14 @@ export function entryReads<T>(
     const at = positionAt(sizes, index) as Position;
     return entries.getOrInsertComputed(`${name} ${keyOf(at)}`, async () => {
       if ((unanswered.get(name) ?? 0) >= UNANSWERED_MAX) return undefined;
-      return read(name, index, at).catch(({ status }: { status?: number }) => {
-        if (status === undefined) unanswered.set(name, (unanswered.get(name) ?? 0) + 1);
+      try {
+        const entry = await read(name, index, at);
+        unanswered.delete(name);
+        return entry;
+      } catch (error) {
+        if ((error as { status?: number }).status === undefined) unanswered.set(name, (unanswered.get(name) ?? 0) + 1);
         return undefined;
-      });
+      }
     });
   };
 }

@@ -58,7 +58,8 @@ async function confirm(scene: Scene, name: string): Promise<void> {
 async function rest({ client }: Scene, topic: string): Promise<Message[]> {
   await using producer = await client.createProducer({ topic });
   await producer.send("end");
-  await using consumer = await client.subscribe({ topic, subscription: "s" });
+  // With this type, delayed messages arrive at once.
+  await using consumer = await client.subscribe({ topic, subscription: "s", type: "Exclusive" });
   const messages: Message[] = [];
   for (let m = await consumer.receive(30_000); m.text() !== "end"; m = await consumer.receive(30_000)) messages.push(m);
   return messages;

@@ -319,6 +319,12 @@ async function checkFaults(view: ConsolePage, cluster: Cluster): Promise<void> {
   await view.shows("does not run", "kills a bookie");
   await page.getByRole("button", { name: `Pause ${new URL(cluster.adminUrl).host}` }).click();
   await view.shows("1 active fault", "pauses the broker that serves the console");
+  const pauses = await page.getByRole("button", { name: /^Pause 127/ }).all();
+  expect((await Promise.all(pauses.map((one) => one.isDisabled()))).slice(0, 3), "offers a pause once").toEqual([
+    true,
+    true,
+    false,
+  ]);
   await view.isAccessible("the faults");
   await page.getByRole("button", { name: "End all" }).click();
   await page.getByText("1 active fault").waitFor({ state: "detached" });

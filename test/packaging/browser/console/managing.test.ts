@@ -289,7 +289,9 @@ describe("each form does what its preview and its command say", () => {
       await view.open(`topic/subscriptions?topic=${tenant}/n/hung`);
       await view.shows("Only partition 1 has a backlog");
       expect(await view.page.getByLabel("Partition", { exact: true }).inputValue()).toBe("1");
-      await view.shows(`worker holds the oldest unacknowledged entry, ${messageId.ledgerId}:${messageId.entryId}.`);
+      await view.shows(
+        `worker holds the oldest unacknowledged entry of partition 1, ${messageId.ledgerId}:${messageId.entryId}.`,
+      );
       await view.page.getByRole("link", { name: "Show message" }).click();
       await view.page
         .getByRole("region", { name: /^Message \d/ })

@@ -56,9 +56,9 @@ it("proposes no entry before the explanation names a partition, and then shows i
   expect((await admin.topics.stats("orders-partition-2")).subscriptions.billing.msgBacklog).toBe(0);
 });
 
-it.each(["Exclusive", "Failover"])("highlights what %s holds, and says how to keep a delayed entry", async (type) => {
+it("highlights what a worker without a type holds, and says how to keep a delayed entry", async () => {
   const { client, admin, view, button, dialog } = await start();
-  const consumer = await client.subscribe({ topic: "orders", subscription: "billing", type, consumerName: "worker-1" });
+  const consumer = await client.subscribe({ topic: "orders", subscription: "billing", consumerName: "worker-1" });
   await client.send("orders", "reminder", { deliverAfterMs: 3_600_000 });
   const { ledgerId } = await client.send("orders", "poison");
   await consumer.receive();
@@ -78,6 +78,35 @@ it.each(["Exclusive", "Failover"])("highlights what %s holds, and says how to ke
   await view.shows("Done.");
   const { cursors } = await admin.topics.internalStats("orders");
   expect(cursors.billing.individuallyDeletedMessages).toBe(`[(${ledgerId}:0..${ledgerId}:1]]`);
+});
+
+it("highlights and proposes a delayed entry on Failover, which delivers it at once", async () => {
+  const { client, view, button, dialog } = await start();
+  const options = { topic: "orders", subscription: "billing", type: "Failover", consumerName: "worker-1" };
+  const consumer = await client.subscribe(options);
+  await client.send("orders", "poison", { deliverAfterMs: 3_600_000 });
+  await client.send("orders", "healthy");
+  await consumer.receive();
+  await view.open(SUBSCRIPTIONS);
+  await view.shows("worker-1 holds the oldest unacknowledged entry");
+  await button("Skip…").click();
+  await dialog.getByText("poison").waitFor();
+});
+
+it("skips all chunks of a message by its id, which is that of the last chunk", async () => {
+  const { client, admin, view, button, dialog } = await start();
+  await admin.subscriptions.create("orders", "billing");
+  const producer = await client.createProducer({ topic: "orders", chunkingEnabled: true, chunkMaxMessageSize: 1000 });
+  await producer.send("older");
+  const { ledgerId, entryId } = await producer.send("x".repeat(2500));
+  await producer.send("newer");
+  await view.open(SUBSCRIPTIONS);
+  await button("Skip…").click();
+  await dialog.getByLabel("First entry").fill(`${ledgerId}:${entryId}`);
+  await button("Skip 3 entries").click();
+  await view.shows("Done.");
+  const { cursors } = await admin.topics.internalStats("orders");
+  expect(cursors.billing.individuallyDeletedMessages).toBe(`[(${ledgerId}:0..${ledgerId}:3]]`);
 });
 
 it("skips an entry for which the admin API has no answer", async () => {

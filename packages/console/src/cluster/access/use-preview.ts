@@ -26,7 +26,7 @@ export interface Question<T> {
   /** What `read` depends on, as JSON. */
   readonly inputs?: unknown;
   /** Rejects with a `UsageError` if the change is impossible. */
-  read(cluster: Cluster): Promise<T>;
+  read(cluster: Cluster, signal?: AbortSignal): Promise<T>;
   describe(answer: T): Effect;
   /** Whether to read only once, because the change acts on exactly that answer. Default false. */
   readonly isFixed?: boolean;
@@ -58,7 +58,7 @@ export function usePreview<T>(asked: Question<T> | Effect | undefined): Preview<
   const [isRunning, setRunning] = useState(false);
   const { data, error, refetch } = useAnswer(
     ["preview", useId(), inputs],
-    async (cluster) => ({ answer: (await question?.read(cluster)) as T }),
+    async (cluster, signal) => ({ answer: (await question?.read(cluster, signal)) as T }),
     {
       enabled: question !== undefined && isSettled && !isRunning,
       everyMs: question?.isFixed ? undefined : PAUSE_MS,

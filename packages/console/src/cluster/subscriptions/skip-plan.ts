@@ -30,8 +30,8 @@ export interface SkippedEntry extends Position {
   readonly messages: number;
   /** The delivery time of a delayed message, in ms since 1970. */
   readonly dueMs: number | undefined;
-  /** For a chunk: what identifies its message, and whether it ends it. */
-  readonly chunk?: { readonly of: string; readonly isLast: boolean };
+  /** For a chunk: what identifies its message, and whether it begins or ends it. */
+  readonly chunk?: { readonly of: string; readonly isFirst: boolean; readonly isLast: boolean };
 }
 
 /** The entries of one topic or partition that a skip drops. */
@@ -56,6 +56,8 @@ export interface SkipRequest {
   readonly first?: Position | undefined;
 }
 
+type Describe = (position: Position) => Promise<SkippedEntry>;
+
 /** Resolves with the entries that a skip would drop. Rejects with a `UsageError` if the skip is impossible. */
 export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: number): Promise<SkipPlan> {
   const { name, subscription } = request;
@@ -71,7 +73,11 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
       messages: 0,
       dueMs: undefined,
     };
-  const first = request.first ?? (await oldestDue(open, describeAt, nowMs));
+  // A Failover subscription delivers delayed messages at once.
+  const dueByMs = stats.type === "Failover" ? Number.POSITIVE_INFINITY : nowMs;
+  const first = request.first
+    ? await firstChunk(open, describeAt, request.first)
+    : await oldestDue(open, describeAt, dueByMs);
   const older = entriesIn(runs, entriesUpTo(sizes, first) - 1);
   const at = (nth: number): Position | undefined => positionIn(sizes, runs, older + nth);
   const found = at(0);
@@ -94,12 +100,19 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
   return { name, subscription, entries: total, listed, last: at(total - 1) as Position, open, joining };
 }
 
+/** The id of a message in chunks is that of its last chunk. Resolves with the first one in the backlog. */
+async function firstChunk({ sizes, runs }: OpenEntries, describe: Describe, named: Position): Promise<Position> {
+  const older = entriesIn(runs, entriesUpTo(sizes, named) - 1);
+  let first = await describe(named);
+  for (let nth = older - 1; first.chunk?.isFirst === false && nth >= Math.max(0, older - LISTED_MAX); nth--) {
+    const entry = await describe(positionIn(sizes, runs, nth) as Position);
+    if (entry.chunk?.of === first.chunk.of) first = entry;
+  }
+  return first.chunk === undefined ? named : first;
+}
+
 /** An entry whose delivery time is unknown counts as due. */
-async function oldestDue(
-  { sizes, runs }: OpenEntries,
-  describe: (position: Position) => Promise<SkippedEntry>,
-  nowMs: number,
-): Promise<Position> {
+async function oldestDue({ sizes, runs }: OpenEntries, describe: Describe, nowMs: number): Promise<Position> {
   for (let nth = 0; nth < Math.min(entriesIn(runs), LISTED_MAX); nth++) {
     const entry = await describe(positionIn(sizes, runs, nth) as Position);
     if ((entry.dueMs ?? 0) <= nowMs) return entry;
@@ -160,7 +173,8 @@ export async function describeEntry(
   const chunks = Number(headers.get("x-pulsar-num-chunks-from-msg"));
   if (chunks > 1) {
     const of = `${headers.get("x-pulsar-producer-name")} ${headers.get("x-pulsar-sequence-id")}`;
-    return { ...entry, kind: "chunk", chunk: { of, isLast: Number(headers.get("x-pulsar-chunk-id")) === chunks - 1 } };
+    const index = Number(headers.get("x-pulsar-chunk-id"));
+    return { ...entry, kind: "chunk", chunk: { of, isFirst: index === 0, isLast: index === chunks - 1 } };
   }
   const messages = Number(headers.get("x-pulsar-num-batch-message") ?? 1);
   return { ...entry, kind: messages > 1 ? "batch" : "message", messages };

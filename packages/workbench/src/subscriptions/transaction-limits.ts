@@ -2,10 +2,15 @@
  * Says what Apache Pulsar may not repeat if it has transactions. It remembers the acknowledgements of transactions and
  * of unfinished batches apart from the cursor, and a seek clears neither.
  */
-import { AdminError, type PulsarAdmin } from "@pulsewire/client/admin";
+import type { AdminError, PulsarAdmin, SubscriptionStats } from "@pulsewire/client/admin";
 import { encodeSubscription, encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
-import { each } from "@pulsewire/workbench/admin/requests";
-import type { Seek } from "./replay-plan.ts";
+import { each } from "../admin/requests.ts";
+import type { SeekEffect } from "./seek.ts";
+
+/** The move of a subscription in one partition. */
+export interface Rewind extends SeekEffect {
+  readonly place: { readonly name: string; readonly stats: SubscriptionStats };
+}
 
 /** Whether the cluster has transactions, and whether they have used a subscription on one partition. */
 type TransactionUse = "disabled" | "unused" | "possible";
@@ -14,7 +19,7 @@ type TransactionUse = "disabled" | "unused" | "possible";
 export async function transactionWarnings(
   admin: PulsarAdmin,
   subscription: string,
-  seeks: readonly Seek[],
+  seeks: readonly Rewind[],
   unload: string,
 ): Promise<string[]> {
   const parts = await each(seeks, async (seek) => ({
@@ -25,18 +30,18 @@ export async function transactionWarnings(
   const losesCommits = parts.some(({ use, again }) => use === "possible" && again > 0);
   // An unload cures the first limit, and triggers the second.
   const remedy = losesCommits
-    ? "To avoid that, let the workers finish their backlog before you replay."
-    : `To get those messages too, unload the topic right after the replay: \`${unload}\``;
+    ? "To avoid that, let the workers finish their backlog first."
+    : `To get those messages too, unload the topic right afterwards: \`${unload}\``;
   return [
     losesBatches &&
       `Apache Pulsar with transactions leaves out the acknowledged messages of a partly acknowledged batch, and then keeps that batch in the backlog. ${remedy}`,
     losesCommits &&
-      "If a transaction has acknowledged a message, Apache Pulsar acknowledges it again when the topic is unloaded or its broker restarts. Start the workers at once, and do not unload the topic before they have finished. If it is unloaded earlier, replay again. On Pulsar 3.0, batches then need a new subscription.",
+      "If a transaction has acknowledged a message, Apache Pulsar acknowledges it again when the topic is unloaded or its broker restarts. Start the workers at once, and do not unload the topic before they have finished. If it is unloaded earlier, rewind again. On Pulsar 3.0, batches then need a new subscription.",
   ].filter((text) => text !== false);
 }
 
 /** Only the shared types lose a part of a batch. A connected consumer can begin one at any time. */
-function mayHaveOpenBatch({ kept, place: { stats } }: Seek): boolean {
+function mayHaveOpenBatch({ kept, place: { stats } }: Rewind): boolean {
   return stats.type !== "Exclusive" && stats.type !== "Failover" && (kept > 0 || stats.consumers.length > 0);
 }
 
@@ -46,7 +51,7 @@ async function useIn(admin: PulsarAdmin, name: string, subscription: string): Pr
     const { state } = await admin.request<{ state?: string }>("GET", path);
     return state === "None" ? "unused" : "possible";
   } catch (error) {
-    if (!(error instanceof AdminError)) throw error;
-    return error.status === 503 && error.reason.includes("transactionCoordinatorEnabled") ? "disabled" : "possible";
+    const { status, reason = "" } = error as Partial<AdminError>;
+    return status === 503 && reason.includes("transactionCoordinatorEnabled") ? "disabled" : "possible";
   }
 }
