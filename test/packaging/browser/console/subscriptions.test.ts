@@ -102,6 +102,8 @@ it("skips all chunks of a message by its id, which is that of the last chunk", a
   await producer.send("newer");
   await view.open(SUBSCRIPTIONS);
   await button("Skip…").click();
+  await dialog.getByLabel("First entry").fill(`${ledgerId}:9`);
+  await view.shows(`The entry ${ledgerId}:9 is not in the backlog`);
   await dialog.getByLabel("First entry").fill(`${ledgerId}:${entryId}`);
   await button("Skip 3 entries").click();
   await view.shows("Done.");

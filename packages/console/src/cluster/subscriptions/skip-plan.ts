@@ -76,14 +76,10 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
   // A Failover subscription delivers delayed messages at once.
   const dueByMs = stats.type === "Failover" ? Number.POSITIVE_INFINITY : nowMs;
   const first = request.first
-    ? await firstChunk(open, describeAt, request.first)
+    ? await firstEntryOf(open, describeAt, request.first)
     : await oldestDue(open, describeAt, dueByMs);
   const older = entriesIn(runs, entriesUpTo(sizes, first) - 1);
   const at = (nth: number): Position | undefined => positionIn(sizes, runs, older + nth);
-  const found = at(0);
-  if (found === undefined || comparePositions(found, first) !== 0) {
-    throw new UsageError(`The entry ${keyOf(first)} is not in the backlog`);
-  }
   const joining =
     older > 0
       ? joiningOf(stats, `The entry ${keyOf(first)} lies behind older ones, from ${keyOf(at(-older) as Position)} on.`)
@@ -100,15 +96,19 @@ export async function planSkip(cluster: Cluster, request: SkipRequest, nowMs: nu
   return { name, subscription, entries: total, listed, last: at(total - 1) as Position, open, joining };
 }
 
-/** The id of a message in chunks is that of its last chunk. Resolves with the first one in the backlog. */
-async function firstChunk({ sizes, runs }: OpenEntries, describe: Describe, named: Position): Promise<Position> {
+/** Resolves with the first entry of a message in the backlog. The id of a message in chunks is that of its last chunk. */
+async function firstEntryOf({ sizes, runs }: OpenEntries, describe: Describe, named: Position): Promise<Position> {
   const older = entriesIn(runs, entriesUpTo(sizes, named) - 1);
+  const found = positionIn(sizes, runs, older);
+  if (found === undefined || comparePositions(found, named) !== 0) {
+    throw new UsageError(`The entry ${keyOf(named)} is not in the backlog`);
+  }
   let first = await describe(named);
   for (let nth = older - 1; first.chunk?.isFirst === false && nth >= Math.max(0, older - LISTED_MAX); nth--) {
     const entry = await describe(positionIn(sizes, runs, nth) as Position);
     if (entry.chunk?.of === first.chunk.of) first = entry;
   }
-  return first.chunk === undefined ? named : first;
+  return first;
 }
 
 /** An entry whose delivery time is unknown counts as due. */
