@@ -19,7 +19,7 @@ export async function readSetUp({ admin }) {
 
 async function readTopic(admin, name, existing, inherited) {
   const partitions = existing.includes(name) ? 0 : await admin.topics.partitions(name);
-  const topic = { partitions, policies: {}, inEffect: {}, subscriptions: {}, bytes: 0 };
+  const topic = { partitions, policies: {}, inEffect: {}, subscriptions: {}, bytes: 0, compacted: [] };
   for (const policy of POLICIES) {
     const get = (isGlobal) => admin.topics.getPolicy(name, policy, { isGlobal });
     topic.policies[policy] = await get(false);
@@ -28,6 +28,7 @@ async function readTopic(admin, name, existing, inherited) {
   for (const part of partsOf({ name, partitions }).filter((own) => existing.includes(own))) {
     const { subscriptions, storageSize } = await admin.topics.stats(part);
     const { compactedLedger } = await admin.topics.internalStats(part);
+    if (compactedLedger?.entries > 0) topic.compacted.push(part);
     topic.bytes += storageSize + Math.max(0, compactedLedger?.size ?? 0);
     const properties = Object.entries(subscriptions)
       .filter(([own]) => own !== "__compaction")
