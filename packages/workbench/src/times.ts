@@ -56,3 +56,8 @@ export function parseTime(text: string, nowMs: number): number | undefined {
   if (hours === undefined) return parseDate(text.replace(/^\d{4}-\d\d-\d\d$/, "$&T00:00"));
   return new Date(nowMs).setHours(Number(hours), Number(minutes), Number(seconds), Number(ms.padEnd(3, "0")));
 }
+
+/** Parses the time of a command's option. A date alone is UTC, so that a script means the same time on each machine. */
+export function parseOptionTime(text: string, nowMs: number): number | undefined {
+  return parseDate(text) ?? parseTime(text, nowMs);
+}

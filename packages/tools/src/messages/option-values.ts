@@ -1,15 +1,9 @@
-import { parseDate, parseTime } from "@pulsewire/workbench/times";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 
 /** Returns the error for the value of an option. */
 export function invalid(flag: string, expected: string, value: string): UsageError {
   return new UsageError(printable(`${flag} must be ${expected}, not "${value}"`));
-}
-
-/** Parses the time of an option. A date alone is UTC, so that a script means the same time on each machine. */
-export function timeIn(text: string, nowMs: number): number | undefined {
-  return parseDate(text) ?? parseTime(text, nowMs);
 }
 
 /** Parses a whole number, which can have underscores. Throws a `UsageError`. */

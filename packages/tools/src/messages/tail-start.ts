@@ -1,10 +1,11 @@
 import { MessageId } from "@pulsewire/client";
 import { compareToId, parseId, type WrittenId } from "@pulsewire/workbench/messages/written-id";
+import { parseOptionTime } from "@pulsewire/workbench/times";
 import { comparePositions } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { type PartitionStart, startsOfLast } from "./last-messages.ts";
-import { countOf, invalid, timeIn } from "./option-values.ts";
+import { countOf, invalid } from "./option-values.ts";
 import {
   after,
   EARLIEST,
@@ -37,7 +38,7 @@ export function tailStartOf({ from, last, untilEnd }: StartOptions, nowMs: numbe
   const word = from.toLowerCase();
   if (word === "earliest" || word === "latest") return { kind: word };
   if (parseId(from, true) !== undefined) return { kind: "id", text: from };
-  const timeMs = timeIn(from, nowMs);
+  const timeMs = parseOptionTime(from, nowMs);
   if (timeMs !== undefined) return { kind: "time", timeMs: Math.max(0, timeMs) };
   throw invalid("--from", "earliest, latest, a time such as 10m or 2026-12-20T12:00, or an id such as 7:12:-1", from);
 }

@@ -5,12 +5,12 @@ import { each } from "@pulsewire/workbench/admin/requests";
 import { seekToEntry } from "@pulsewire/workbench/subscriptions/seek";
 import { CHECKED, doubtsIn } from "@pulsewire/workbench/subscriptions/time-search";
 import { transactionWarnings } from "@pulsewire/workbench/subscriptions/transaction-limits";
+import { parseOptionTime } from "@pulsewire/workbench/times";
 import { isScalable, readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
 import { publishTimes } from "@pulsewire/workbench/topics/entry-reads";
 import { entriesOf } from "@pulsewire/workbench/topics/positions";
 import { wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
-import { timeIn } from "../messages/option-values.ts";
 import { appliedValue, topicOwner } from "../policies/policy-values.ts";
 import { printable } from "../printable.ts";
 import { findTopic, topicNamed } from "../target/find-topic.ts";
@@ -88,7 +88,7 @@ function storingTopic(name: string): string {
 }
 
 function timeOf({ since }: ReplayOptions, nowMs: number): number {
-  const timeMs = since.toLowerCase() === "earliest" ? 0 : timeIn(since, nowMs);
+  const timeMs = since.toLowerCase() === "earliest" ? 0 : parseOptionTime(since, nowMs);
   if (timeMs !== undefined) return Math.max(0, timeMs);
   throw new UsageError(printable(`--since must be earliest or a time such as 10m or 2026-12-20T12:00, not "${since}"`));
 }

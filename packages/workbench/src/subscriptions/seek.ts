@@ -1,5 +1,5 @@
 /** Counts what the move of a subscription repeats and drops, and moves it. */
-import type { PulsarAdmin } from "@pulsewire/client/admin";
+import type { PulsarAdmin, SubscriptionStats } from "@pulsewire/client/admin";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { each } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
@@ -18,7 +18,6 @@ import { subscriptionsIn } from "../topics/subscriptions.ts";
 import { partitionIndex, partitionNames, type TopicRef } from "../topics/topic-name.ts";
 import type { OpenEntries } from "./backlog.ts";
 import { doubtsIn, searchTime } from "./time-search.ts";
-import type { Rewind } from "./transaction-limits.ts";
 
 /** Where to move a subscription: to an end of the topic, or to a time in ms since 1970. */
 export type SeekTarget = "earliest" | "latest" | number;
@@ -31,6 +30,11 @@ export interface SeekEffect {
   readonly skipped: number;
   /** The number of entries that stay unacknowledged. The move forgets which messages of them were acknowledged. */
   readonly kept: number;
+}
+
+/** The move of a subscription in one partition. */
+export interface Rewind extends SeekEffect {
+  readonly place: { readonly name: string; readonly stats: SubscriptionStats };
 }
 
 /** The effect in all partitions. `doubts` are sentences that say why a search by time can be wrong. */

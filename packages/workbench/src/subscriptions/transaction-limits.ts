@@ -2,15 +2,10 @@
  * Says what Apache Pulsar may not repeat if it has transactions. It remembers the acknowledgements of transactions and
  * of unfinished batches apart from the cursor, and a seek clears neither.
  */
-import type { AdminError, PulsarAdmin, SubscriptionStats } from "@pulsewire/client/admin";
+import type { AdminError, PulsarAdmin } from "@pulsewire/client/admin";
 import { encodeSubscription, encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
 import { each } from "../admin/requests.ts";
-import type { SeekEffect } from "./seek.ts";
-
-/** The move of a subscription in one partition. */
-export interface Rewind extends SeekEffect {
-  readonly place: { readonly name: string; readonly stats: SubscriptionStats };
-}
+import type { Rewind } from "./seek.ts";
 
 /** Whether the cluster has transactions, and whether they have used a subscription on one partition. */
 type TransactionUse = "disabled" | "unused" | "possible";
