@@ -50,7 +50,7 @@ export async function checkLines(cluster: Cluster, topic: TopicRef, lines: reado
   return [
     `The import registers ${schemas} of the lines. Clients with an incompatible schema are rejected from then on.`,
     ...(types.length > 1
-      ? ["If they conflict with each other, the lines of the later one fail or lose their schema."]
+      ? ["If the topic then rejects one, its values are encoded in the topic's schema, or the import fails."]
       : []),
     ...notices,
   ];

@@ -18,12 +18,20 @@ import {
   type ValueCodec,
 } from "./value-codec.ts";
 
+/** The schema of the topic, with its codec. */
+interface Target {
+  readonly schema: SchemaInfo | undefined;
+  readonly codec: ValueCodec;
+}
+
 /** How the lines with one schema get into the topic. */
 interface Route {
   /** The codec of the line's schema. Undefined if the definition is unknown. */
   readonly source: ValueCodec | undefined;
   /** The schema that the messages are sent with, if it is the one of the lines. Their payloads then stay the same. */
   readonly kept: SchemaInfo | undefined;
+  /** What the values are encoded in if their schema is not kept. */
+  readonly target: Target;
   /** Why the schema of the lines is not kept. */
   readonly reason?: string;
 }
@@ -36,7 +44,8 @@ interface Route {
 export class LineEncoder {
   readonly #cluster: Cluster;
   readonly #sender: TopicSender;
-  readonly #target: ValueCodec;
+  /** A topic without a schema gets the first one that it accepts, and later schemas meet that. */
+  #target: Target;
   readonly #plain: Route;
   readonly #notify: (notice: string) => void;
   /** The routes by the hash, or else the type and definition, of a schema. */
@@ -52,17 +61,18 @@ export class LineEncoder {
   private constructor(cluster: Cluster, sender: TopicSender, code: CodecLibraries, notify: (notice: string) => void) {
     this.#cluster = cluster;
     this.#sender = sender;
-    this.#target = codecOf(sender.schema, code);
-    this.#plain = { source: codecOf(undefined, code), kept: undefined };
+    this.#target = { schema: sender.schema, codec: codecOf(sender.schema, code) };
+    this.#plain = { source: codecOf(undefined, code), kept: undefined, target: this.#target };
     this.#notify = notify;
   }
 
   /** Encodes what a user has typed. Bytes that are not text are the payload, and must fit the topic's schema. */
   encodeText(text: TextLine): Encoded {
+    const { target } = this.#plain;
     try {
-      return typeof text === "string" ? this.#target.fromText(text) : this.#checked(text, undefined);
+      return typeof text === "string" ? target.codec.fromText(text) : checked(target, text, undefined);
     } catch (error) {
-      throw this.#misfit(error, this.#sender.schema);
+      throw misfit(error, this.#plain);
     }
   }
 
@@ -78,18 +88,14 @@ export class LineEncoder {
       this.#routes.set(name, route);
       const message = this.#messageOf(line, route);
       if (route.reason !== undefined)
-        this.#notify(`${route.reason}, so these messages are sent with ${this.#targetName}.`);
+        this.#notify(`${route.reason}, so these messages are sent with ${nameOf(route.target)}.`);
       return message;
     });
   }
 
-  get #targetName(): string {
-    const { schema } = this.#sender;
-    return schema === undefined ? "no schema" : `the topic's ${schema.type} schema`;
-  }
-
   async #routeOf(described: LineSchema, line: MessageLine): Promise<Route> {
-    const { schema: latest, topic } = this.#sender;
+    const target = this.#target;
+    const { schema: latest } = target;
     const { type, hash } = described;
     const info = describedSchema(described) ?? (await this.#find(hash, line.topic));
     if (info === undefined) {
@@ -97,30 +103,38 @@ export class LineEncoder {
         type === UNKNOWN_TYPE
           ? "The schema of the original message was not available"
           : `The line with the definition of the ${type} schema ${hash} is missing`;
-      return { source: undefined, kept: undefined, reason };
+      return { source: undefined, kept: undefined, target, reason };
     }
-    if (latest !== undefined && schemaHash(info) === schemaHash(latest)) return { source: this.#target, kept: latest };
+    if (latest !== undefined && schemaHash(info) === schemaHash(latest))
+      return { source: target.codec, kept: latest, target };
     const source = await loadCodec(info);
-    const accepted = { source, kept: info };
-    const refused = { source, kept: undefined, reason: `The topic does not accept the ${type} schema of the lines` };
+    const accepted = { source, kept: info, target };
+    if (!(await this.#admits(info, line, accepted)))
+      return { source, kept: undefined, target, reason: `The topic does not accept the ${type} schema of the lines` };
+    if (latest === undefined) this.#target = { schema: info, codec: source };
+    return accepted;
+  }
+
+  /** Registers the schema of a line, and resolves with false if the topic refuses it. */
+  async #admits(info: SchemaInfo, line: MessageLine, route: Route): Promise<boolean> {
     if (this.wouldRegister !== undefined) {
       const outcome = await this.#outcomeOf(info);
       if (outcome === "new") this.wouldRegister.push(info);
-      return outcome === "refused" ? refused : accepted;
+      return outcome !== "refused";
     }
     try {
-      this.#payloadOf(line, accepted);
+      this.#payloadOf(line, route);
     } catch (error) {
       // An invalid line must not register its schema.
-      if ((await this.#outcomeOf(info)) === "refused") return refused;
+      if ((await this.#outcomeOf(info)) === "refused") return false;
       throw error;
     }
     const { before, after, refusal } = await this.#sender.register(info);
-    if (refusal !== undefined) return refused;
+    if (refusal !== undefined) return false;
     if ((before && schemaHash(before)) !== (after && schemaHash(after))) {
-      this.#notify(`Registered the ${type} schema of the lines as the latest schema of ${topic}.`);
+      this.#notify(`Registered the ${info.type} schema of the lines as the latest schema of ${this.#sender.topic}.`);
     }
-    return accepted;
+    return true;
   }
 
   /** Asks what the topic would do with a schema. The schema counts as new if the admin API cannot tell. */
@@ -152,13 +166,14 @@ export class LineEncoder {
   #messageOf(line: MessageLine, route: Route): OutgoingMessage {
     const { orderingKey, properties, eventTime, deliverAfterMs, deliverAt } = line;
     const { data, key = line.key } = this.#payloadOf(line, route);
-    return { data, schema: route.kept, key, orderingKey, properties, eventTime, deliverAfterMs, deliverAt };
+    const schema = route.kept ?? route.target.schema;
+    return { data, schema, key, orderingKey, properties, eventTime, deliverAfterMs, deliverAt };
   }
 
   #payloadOf(line: MessageLine, route: Route): Encoded {
     const { data, key, schema } = line;
-    const { source, kept } = route;
-    const hasSchema = kept !== undefined || this.#sender.schema !== undefined;
+    const { source, kept, target } = route;
+    const hasSchema = kept !== undefined || target.schema !== undefined;
     if (data === undefined) {
       if (line.json === "null") return { data: null };
       if (line.string !== undefined && schema === undefined && !hasSchema) return { data: toUtf8(line.string) };
@@ -170,19 +185,20 @@ export class LineEncoder {
       return this.#fromValue(value, line, route);
     if (kept !== undefined || !hasSchema) return { data };
     try {
-      if (schema === undefined && value === undefined) return this.#checked(data, keyBytes);
+      if (schema === undefined && value === undefined) return checked(target, data, keyBytes);
       if (source === undefined || decodedBy(source, data, keyBytes) === undefined)
         throw new TypeError("Its payload cannot be decoded, and could mean something else there");
-      if (source.isText && this.#target.isText) return this.#target.fromText(fromUtf8(data) as string);
-      return convertPayload(source, this.#target, data, keyBytes);
+      if (source.isText && target.codec.isText) return target.codec.fromText(fromUtf8(data) as string);
+      return convertPayload(source, target.codec, data, keyBytes);
     } catch (error) {
-      throw this.#misfit(error, this.#sender.schema, route.reason);
+      throw misfit(error, route);
     }
   }
 
-  #fromValue(value: string, { schema, notation }: MessageLine, { source, kept, reason }: Route): Encoded {
+  #fromValue(value: string, { schema, notation }: MessageLine, route: Route): Encoded {
+    const { source, kept, target, reason } = route;
     if (value === "null") return { data: null };
-    if (kept === undefined && this.#sender.schema === undefined && schema !== undefined) {
+    if (kept === undefined && target.schema === undefined && schema !== undefined) {
       // Without any schema, the payload is still the one that consumers of the original expect.
       if (source !== undefined) return encodeValue(source, value, notation);
       if (schema.type === "JSON") return { data: toUtf8(value) };
@@ -191,30 +207,34 @@ export class LineEncoder {
     }
     try {
       if (kept !== undefined && source !== undefined) return encodeValue(source, value, notation);
-      if (schema === undefined && this.#sender.schema?.type === "JSON") return this.#target.fromText(value);
+      if (schema === undefined && target.schema?.type === "JSON") return target.codec.fromText(value);
       // The topic's schema can have a decimal where that of the line has a text.
-      return encodeValue(this.#target, value, notation === "raw" ? "unknown" : notation);
+      return encodeValue(target.codec, value, notation === "raw" ? "unknown" : notation);
     } catch (error) {
-      throw this.#misfit(error, kept ?? this.#sender.schema, reason);
+      throw misfit(error, route);
     }
   }
+}
 
-  /** Returns a payload that claims to have the topic's schema. Throws if it cannot have it. */
-  #checked(data: Uint8Array, key: Uint8Array | undefined): Encoded {
-    const type = this.#sender.schema?.type;
-    // The older schemas of Protobuf do not describe the bytes.
-    if (type === undefined || type === "PROTOBUF") return { data };
-    const json = this.#target.toJson(data, key);
-    if (type === "JSON") this.#target.fromJson(json);
-    return { data };
-  }
+function nameOf({ schema }: Target): string {
+  return schema === undefined ? "no schema" : `the topic's ${schema.type} schema`;
+}
 
-  #misfit(cause: unknown, schema: SchemaInfo | undefined, reason?: string): unknown {
-    if (schema === undefined) return cause;
-    const start = reason === undefined ? "The" : `${reason}, and the`;
-    const which = schema === this.#sender.schema ? "the topic's" : "its";
-    return new TypeError(`${start} value does not fit ${which} ${schema.type} schema: ${(cause as Error).message}`, {
-      cause,
-    });
-  }
+/** Returns a payload that claims to have the topic's schema. Throws if it cannot have it. */
+function checked({ schema, codec }: Target, data: Uint8Array, key: Uint8Array | undefined): Encoded {
+  // The older schemas of Protobuf do not describe the bytes.
+  if (schema === undefined || schema.type === "PROTOBUF") return { data };
+  const json = codec.toJson(data, key);
+  if (schema.type === "JSON") codec.fromJson(json);
+  return { data };
+}
+
+function misfit(cause: unknown, { kept, target, reason }: Route): unknown {
+  const schema = kept ?? target.schema;
+  if (schema === undefined) return cause;
+  const start = reason === undefined ? "The" : `${reason}, and the`;
+  const which = schema === target.schema ? "the topic's" : "its";
+  return new TypeError(`${start} value does not fit ${which} ${schema.type} schema: ${(cause as Error).message}`, {
+    cause,
+  });
 }

@@ -77,6 +77,35 @@ it.each([
   expect(await stateOf(topic)).toEqual({ schemas: schemas.length, messages: 0 });
 });
 
+const SENDERS = {
+  import: (topic, lines) =>
+    importLines(cluster(), topicNamed(topic), linesOf(lines)).then(({ notices }) => notices.join(), String),
+  send: (topic, lines) => terminal.send(topic, textOf(lines), { json: true }).then(() => terminal.errors.join()),
+};
+const copied = async (topic) =>
+  (await terminal.tail(topic, { json: true }))
+    .map((text) => JSON.parse(text))
+    .map(({ schema, value }) => [schema?.type, value]);
+
+it.each(["import", "send"])("%s converts lines into the schema that it has just registered", async (way) => {
+  const topic = await topicWith();
+  const avro = { ...FIRST, type: "AVRO" };
+  const said = await SENDERS[way](topic, [line(avro, 1), line(FIRST, 2), line(avro, 3), line(FIRST, 4)]);
+  expect(await copied(topic)).toEqual([1, 2, 3, 4].map((n) => ["AVRO", { n }]));
+  expect(said).toContain("sent with the topic's AVRO schema");
+});
+
+it.each([
+  ["import", { schema: { type: "STRING" }, value: "two" }, []],
+  ["send", { schema: { type: "STRING" }, value: "two" }, [["AVRO", { n: 1 }]]],
+  ["import", { schema: { type: "AVRO", hash: "0123" }, base64: "BA==" }, []],
+])("%s stops at a line that does not fit the schema that it has just registered (%#)", async (way, other, stored) => {
+  const topic = await topicWith();
+  const said = await SENDERS[way](topic, [line({ ...FIRST, type: "AVRO" }, 1), other]);
+  expect(await copied(topic)).toEqual(stored);
+  expect(said).toMatch(/Line 2: .* does not fit the topic's AVRO schema/);
+});
+
 it("says what it has stored and registered if the broker rejects a later message", async () => {
   const topic = await topicWith();
   const lines = linesOf(Array.from({ length: 501 }, (_, n) => line(FIRST, n)));
