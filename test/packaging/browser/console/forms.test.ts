@@ -254,6 +254,7 @@ it.for([
   expect(Math.round((proposedMs - Date.now()) / 300_000)).toBe(-2);
   await view.shows("The backlog keeps 1 entry");
   expect(await view.page.getByText("The subscription drops").count()).toBe(0);
+  expect(await view.page.getByText("Messages that arrive later go too").count()).toBe(0);
 });
 
 it("names the scalable topics that keep a namespace from being deleted", async () => {
