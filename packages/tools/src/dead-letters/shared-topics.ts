@@ -5,6 +5,7 @@ import {
   deadLetterTopic,
   hasCredibleOrigin,
   LETTER,
+  QUEUE_SUBSCRIPTION,
   retryLetterTopic,
   STARTS_SUFFIX,
 } from "@pulsewire/protocol/letters";
@@ -71,7 +72,8 @@ export async function findSharedTopics(cluster: Cluster, origin: Origin): Promis
 /** Returns the other topics after which a dead-letter topic of the subscription is named. */
 function firstTopicsIn(names: ReadonlySet<string>, origin: Origin): string[] {
   const suffix = deadLetterTopic("", origin.subscription);
-  const isQueue = (name: string): boolean => origin.subscription === "workers" && names.has(name + STARTS_SUFFIX);
+  const isQueue = (name: string): boolean =>
+    origin.subscription === QUEUE_SUBSCRIPTION && names.has(name + STARTS_SUFFIX);
   return [...names].sort().flatMap((name) => {
     const topic = name.endsWith(suffix) ? parseTopic(name) : undefined;
     if (topic === undefined || isLetterTopicOf(topic, origin)) return [];

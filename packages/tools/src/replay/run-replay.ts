@@ -3,7 +3,7 @@ import { nearestName, type ServerRuntime } from "@pulsewire/runtime";
 import { counted, formatDuration } from "@pulsewire/runtime/units";
 import { each } from "@pulsewire/workbench/admin/requests";
 import { seekToEntry } from "@pulsewire/workbench/subscriptions/seek";
-import { CHECKED, doubtsIn } from "@pulsewire/workbench/subscriptions/time-search";
+import { doubtsIn, ENTRIES_PER_SIDE } from "@pulsewire/workbench/subscriptions/time-search";
 import { transactionWarnings } from "@pulsewire/workbench/subscriptions/transaction-limits";
 import { parseOptionTime } from "@pulsewire/workbench/times";
 import { isScalable, readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
@@ -132,7 +132,7 @@ function reportNothing({ topic, sinceMs }: Replay, { places, doubts }: Plan, now
     throw new UsageError(`Nothing to replay: ${topic} stores no messages. ${RETENTION}`);
   }
   const result = `Nothing was replayed, because the search found no message since ${timeText(sinceMs)} in ${topic}.`;
-  const limit = `It checks the last ${CHECKED} entries of each partition, and relies on rising publish times before them.`;
+  const limit = `It checks the last ${ENTRIES_PER_SIDE} entries of each partition, and relies on rising publish times before them.`;
   console.log(printable(`${result} ${limit} --since earliest repeats all stored messages.`));
   warn(doubts);
   return 0;

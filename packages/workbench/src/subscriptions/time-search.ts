@@ -8,7 +8,7 @@ import type { PublishTimes } from "../topics/entry-reads.ts";
 import { entriesOf, ledgerSizes } from "../topics/positions.ts";
 
 /** Number of entries that are checked on each side of the binary search's result. */
-export const CHECKED = 100;
+export const ENTRIES_PER_SIDE = 100;
 
 /** Each read fetches a whole entry, and several partitions are searched at a time. */
 const READS_AT_ONCE = 5;
@@ -25,6 +25,7 @@ export interface TimeSearch {
   readonly unknown?: number;
 }
 
+/** Searches as the broker does, and then checks the entries around that result, because a binary search needs rising times. */
 export async function searchTime(
   admin: PulsarAdmin,
   { name, log }: { readonly name: string; readonly log: InternalStats },
@@ -34,8 +35,8 @@ export async function searchTime(
   if (sinceMs <= 0) return { start: 0 };
   const sizes = ledgerSizes(log);
   const found = await entriesBefore(admin, name, log, sinceMs, { times });
-  const from = Math.max(0, found - CHECKED);
-  const end = Math.min(entriesOf(sizes), found + CHECKED);
+  const from = Math.max(0, found - ENTRIES_PER_SIDE);
+  const end = Math.min(entriesOf(sizes), found + ENTRIES_PER_SIDE);
   // Read the nearest entries first, because the reads stop if the broker does not answer.
   const numbers = Array.from({ length: end - from }, (_, nth) => from + nth);
   const nearest = numbers.toSorted((a, b) => Math.abs(a - found) - Math.abs(b - found));
@@ -59,7 +60,7 @@ export function doubtsIn(searches: readonly TimeSearch[]): string[] {
   const unknown = sumOf(searches, ({ unknown = 0 }) => unknown);
   return [
     searches.some(({ isDisordered }) => isDisordered) &&
-      `Publish times are out of order, so older messages can come too. The search checks ${CHECKED} entries on each side of its result, and can miss a message that lies farther away.`,
+      `Publish times are out of order, so older messages can come too. The search checks ${ENTRIES_PER_SIDE} entries on each side of its result, and can miss a message that lies farther away.`,
     unknown > 0 &&
       `The admin API did not show ${counted(unknown, "entry", "entries")} near that time, so older messages can come too, and the order of times is unchecked.`,
   ].filter((text) => text !== false);

@@ -10,7 +10,10 @@ import type { Rewind } from "./seek.ts";
 /** Whether the cluster has transactions, and whether they have used a subscription on one partition. */
 type TransactionUse = "disabled" | "unused" | "possible";
 
-/** @param unload The command that unloads the topic. */
+/**
+ * Resolves with sentences on the messages that Apache Pulsar with transactions can leave out of a rewind.
+ * @param unload The command that unloads the topic.
+ */
 export async function transactionWarnings(
   admin: PulsarAdmin,
   subscription: string,

@@ -79,7 +79,8 @@ export async function readControl(cluster: Cluster): Promise<ControlState | null
     const askedMs = Date.now();
     const state = await controlRequest<ControlState | undefined>(cluster, "GET", "/");
     if (state?.controlUrl === undefined) return null;
-    // The answer is from some moment of the request, so keep the known difference as far as it fits.
+    // The cluster has read its clock at an unknown moment of the request. Keep the earlier estimate if it lies within
+    // that span, so that the time on the page does not jump with each answer.
     const aheadMs = Math.min(Math.max(cluster.now(), state.now) - Date.now(), state.now - askedMs);
     cluster.now = () => (state.paused ? state.now : Date.now() + aheadMs);
     if (ports.get(cluster)?.url !== state.controlUrl) await findPort(cluster, state.controlUrl);

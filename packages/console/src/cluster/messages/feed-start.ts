@@ -1,6 +1,6 @@
 import type { MessageId } from "@pulsewire/client";
 import type { WrittenId } from "@pulsewire/workbench/messages/written-id";
-import { CHECKED } from "@pulsewire/workbench/subscriptions/time-search";
+import { ENTRIES_PER_SIDE } from "@pulsewire/workbench/subscriptions/time-search";
 import { entriesBefore } from "@pulsewire/workbench/topics/entries-before";
 import { entriesOf, ledgerSizes, positionAt } from "@pulsewire/workbench/topics/positions";
 import { compactedOf, offloadedOf } from "@pulsewire/workbench/topics/stored-data";
@@ -60,7 +60,7 @@ export async function openingOf(
   let skipped = 0;
   if (start.kind === "newest") skipped = all - start.entriesBack;
   // Publish times can be out of order. The feed drops the messages before the time.
-  if (start.kind === "time") skipped = (await entriesBefore(admin, partition, stats, start.timeMs)) - CHECKED;
+  if (start.kind === "time") skipped = (await entriesBefore(admin, partition, stats, start.timeMs)) - ENTRIES_PER_SIDE;
   const place = after ?? (start.kind === "id" ? start.place : skipped > 0 ? positionAt(sizes, skipped) : undefined);
   const { ledgerId = -1, entryId = -1, batchIndex = -1 }: Partial<WrittenId> = place ?? {};
   const startMessageId = MessageId.of({ ledgerId, entryId, batchIndex });
