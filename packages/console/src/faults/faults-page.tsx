@@ -179,7 +179,7 @@ function Nodes({ kind, control, start, add }: NodesProps): ReactNode {
       <ul className="rows">
         {names.map((name, index) => {
           const isStopped = stopped.includes(name);
-          // A second delay can differ from the active one, so its button stays.
+          // Delays add up, so their button stays enabled.
           const has = ({ type, delayMs }: FaultRequest): boolean =>
             !delayMs && control.faults.some((own) => own.type === type && (own.fields?.[kind] ?? 0) === index);
           return (
