@@ -4,14 +4,13 @@ import { join } from "node:path";
 import { installAddon } from "../../interop/addon/clients.ts";
 import { launchChromium } from "../../support/chromium.ts";
 import { buildGo, javaCommand } from "../peers.ts";
-import { output } from "../program.ts";
 import type { BenchServer } from "../servers.ts";
 import { OrderEvent } from "./events.ts";
 import { type Installation, pageScripts } from "./installation.ts";
 import type { Entrant, Side } from "./measure.ts";
 import { orders } from "./orders.ts";
 import { PEERS, ROWS, type Row, type RowName, TRANSACTION_MESSAGES, WINDOW } from "./rows.ts";
-import { newestNode, type Runner, startPage, startProgram } from "./runners.ts";
+import { type Runner, startPage, startProgram } from "./runners.ts";
 import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment } from "./workload.ts";
 
@@ -25,7 +24,6 @@ export interface Stage {
 /** What some rows need, besides this repository. Each is absent if it is not available, or if no row needs it. */
 export interface Tools {
   readonly addon?: Awaited<ReturnType<typeof installAddon>> | undefined;
-  readonly newestNode?: string | undefined;
   readonly go?: string | undefined;
   readonly hasChromium?: boolean | undefined;
 }
@@ -39,11 +37,6 @@ export async function prepareTools(names: readonly RowName[], notes: string[]): 
   return {
     addon: await prepared("official", () => installAddon("optimized")),
     go: await prepared("Go", () => buildGo("everyday")),
-    newestNode: await prepared("newest Node", async () => {
-      const node = await newestNode();
-      notes.push(`The newest Node is ${(await output([node, "--version"])).lines[0]}, and runs only the client.`);
-      return node;
-    }),
     hasChromium: await prepared("Chromium", async () => {
       await using browser = await launchChromium();
       notes.push(`Chromium ${browser.version()} uses WebSocket, and its CPU time is that of all its processes.`);
@@ -86,9 +79,7 @@ function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant
     if (!tools.hasChromium) return undefined;
     return { name, side, row, server, start: async () => startPage(await pageScripts(installation), assignment) };
   }
-  const node = row.platform === "newest Node" ? tools.newestNode : process.execPath;
-  if (node === undefined) return undefined;
-  return { name, side, row, server, start: async () => startProgram(name, [node, ...args]) };
+  return { name, side, row, server, start: async () => startProgram(name, [process.execPath, ...args]) };
 }
 
 /** Java compiles its code slowly, in the client and in the broker. */

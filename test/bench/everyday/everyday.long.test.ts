@@ -46,6 +46,11 @@ it("compares with the better of Java and Go, and requires nothing of that ratio"
   expect(isMissed(first as Figure)).toBe(false);
 });
 
+it("fails the check if a worker in transactions costs twice as much as Java's", () => {
+  const figures = figuresOf([series("transactions", "now", [40]), series("Java, transactions", "peer", [20])]);
+  expect(figures.filter(isMissed).map(({ what }) => what)).toEqual(["transactions : Java, transactions; receive"]);
+});
+
 it("judges no ratio to Java in a quick run", () => {
   const rows = [
     series("Java", "peer", [30]),

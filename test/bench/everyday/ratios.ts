@@ -28,10 +28,9 @@ const BOTH = "send + receive";
 export const RATIOS: readonly Ratio[] = [
   { row: "typed service", to: ["official, typed service by hand"], measure: BOTH, required: 0.33, target: 0.25 },
   { row: "typed service", to: ["Java", "Go"], measure: BOTH, required: false, target: 1 },
-  { row: "newest Node, typed service", to: ["Java", "Go"], measure: BOTH, required: false, target: 1 },
-  { row: "Java's work", to: ["Java"], measure: BOTH, required: false, target: 1 },
-  { row: "newest Node, Java's work", to: ["Java"], measure: BOTH, required: false, target: 1 },
-  { row: "transactions", to: ["Java, transactions"], measure: "receive", required: false, target: 0.5 },
+  { row: "typed service", to: ["Java"], measure: BOTH, required: 1.08, target: 0.5 },
+  { row: "Java's work", to: ["Java"], measure: BOTH, required: 0.99, target: 0.5 },
+  { row: "transactions", to: ["Java, transactions"], measure: "receive", required: 1.5, target: 0.5 },
   { row: "jsonSchema(zod)", to: ["JSON and zod by hand"], measure: BOTH, required: 1.3, target: 1.3 },
   { row: "jsonSchema(zod)", to: ["JSON and zod by hand"], measure: "send", required: 1.3, target: 1.3 },
   { row: "jsonSchema(transforms)", to: ["transforms by hand"], measure: "send", required: 1.7, target: 1.7 },

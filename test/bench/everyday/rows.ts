@@ -2,8 +2,8 @@
 export interface Row {
   /** Default: our own API. `compat` and `official` have the API of the official Node client. */
   readonly api?: "compat" | "official";
-  /** Default: the running Node. */
-  readonly platform?: "newest Node" | "Chromium";
+  /** Default: Node. */
+  readonly platform?: "Chromium";
   /** Default: TCP. */
   readonly transport?: "WebSocket" | "TLS";
   /** How an order becomes bytes. Default: before the measurement. */
@@ -85,11 +85,6 @@ export const ROWS = {
   compat: { api: "compat" },
   official: { ...SLOW, api: "official" },
   "official, ZSTD": { ...SLOW, api: "official", compression: "ZSTD" },
-  "newest Node, bytes": { platform: "newest Node" },
-  "newest Node, LZ4": { platform: "newest Node", compression: "LZ4" },
-  "newest Node, ZSTD": { platform: "newest Node", compression: "ZSTD" },
-  "newest Node, typed service": { ...TYPED_SERVICE, platform: "newest Node" },
-  "newest Node, Java's work": { ...JAVAS_WORK, platform: "newest Node" },
   "Chromium, bytes": { platform: "Chromium", transport: "WebSocket" },
   "Chromium, typed service": { ...TYPED_SERVICE, platform: "Chromium", transport: "WebSocket" },
 } as const satisfies Record<string, Row>;

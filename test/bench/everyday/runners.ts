@@ -1,12 +1,9 @@
 import { once } from "node:events";
-import { existsSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { homedir } from "node:os";
-import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { launchChromium } from "../../support/chromium.ts";
-import { output, startDialogue } from "../program.ts";
+import { startDialogue } from "../program.ts";
 import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment, Step, StepResult } from "./workload.ts";
 
@@ -28,14 +25,6 @@ export function startProgram(name: string, command: readonly string[]): Runner {
     },
     [Symbol.asyncDispose]: () => dialogue[Symbol.asyncDispose](),
   };
-}
-
-/** Returns the path of the newest Node of conda-forge, which the first call installs. Needs micromamba. */
-export async function newestNode(): Promise<string> {
-  const prefix = join(homedir(), ".cache", "pulsewire", "newest-node");
-  const node = join(prefix, "bin", "node");
-  if (!existsSync(node)) await output(["micromamba", "create", "-qy", "-p", prefix, "-c", "conda-forge", "nodejs"]);
-  return node;
 }
 
 /** Starts a browser of its own for `in-page.ts`. */

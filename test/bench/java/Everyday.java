@@ -62,8 +62,8 @@ public class Everyday {
                         count = Integer.parseInt(step[2]);
                         consumer(client, topic).subscribe().close();
                         producer = client.newProducer(SCHEMA).topic(topic).compressionType(CompressionType.LZ4)
-                                // By default, Java leaves entries of up to 4 KiB uncompressed.
-                                .compressionMinMsgBodySize(0)
+                                // The threshold of our client. Java's default is 4 KiB.
+                                .compressionMinMsgBodySize(1024)
                                 .batcherBuilder(BatcherBuilder.KEY_BASED)
                                 .batchingMaxPublishDelay(1, TimeUnit.MILLISECONDS).create();
                     }

@@ -13,14 +13,7 @@ import { type BenchServer, realMissing, startReal } from "../servers.ts";
 const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 } };
 const REAL_PLAN: Plan = { messages: 40_000, rounds: 9, warmUp: { rounds: 3, ms: 0, untilLevel: true } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
-const REAL_ROWS: readonly RowName[] = [
-  "Java",
-  "Java's work",
-  "newest Node, Java's work",
-  "typed service",
-  "newest Node, typed service",
-  "Go",
-];
+const REAL_ROWS: readonly RowName[] = ["Java", "Java's work", "typed service", "Go"];
 const TRANSACTION_ROWS: readonly RowName[] = ["transactions", "Java, transactions"];
 /** In KB. */
 const PAGE_TARGETS: readonly [PageName, number?][] = [
@@ -80,7 +73,8 @@ async function onOurServer(context: Context): Promise<Findings> {
 const VALIDATION =
   "Our typed service checks each order with zod when it sends and when it receives, and the rows with Java's work check nothing. Java (Schema.JSON, with Jackson) and Go (NewJSONSchema, with encoding/json) check nothing when they send. When they receive, they reject a value that does not fit the type of its field, but accept missing fields.";
 
-const GO_BATCHES = "The Go client allocates a new LZ4 table of 512 KiB for each key in each batch.";
+const COMPRESSION =
+  "Our client and Java compress no entry below 1 KiB, and almost every entry has one smaller order. Go has no such threshold, so it runs without compression.";
 
 async function onRealBroker(context: Context): Promise<Findings> {
   const missing = realMissing();
@@ -103,7 +97,7 @@ async function onRealBroker(context: Context): Promise<Findings> {
     );
   }
   const notes = new Set(all.flatMap((findings) => findings.notes));
-  return { figures: all.flatMap(({ figures }) => figures), notes: [...notes, VALIDATION, GO_BATCHES, ...remarks] };
+  return { figures: all.flatMap(({ figures }) => figures), notes: [...notes, VALIDATION, COMPRESSION, ...remarks] };
 }
 
 export const everyday: Suite = {

@@ -63,7 +63,6 @@ function ratios(what: string, rounds: Rounds, limits: Limits): Figure[] {
 async function withServices(
   entrants: readonly Entrant[],
   server: BenchServer,
-  node: string,
   use: (services: ReadonlyMap<string, Dialogue<Period>>) => Promise<void>,
 ): Promise<void> {
   const prefix = `persistent://public/default/steady-${crypto.randomUUID().slice(0, 8)}`;
@@ -72,7 +71,7 @@ async function withServices(
   for (const [i, { who, program, transport, env = {} }] of entrants.entries()) {
     const service: Service = { ...transport, serviceUrl: server.serviceUrl, topic: `${prefix}-${i}` };
     const variables = Object.entries(env).map((variable) => variable.join("="));
-    services.set(who, startDialogue(who, ["env", ...variables, node, program, JSON.stringify(service)]));
+    services.set(who, startDialogue(who, ["env", ...variables, process.execPath, program, JSON.stringify(service)]));
   }
   try {
     await use(services);
@@ -85,13 +84,12 @@ async function measureStart(
   row: string,
   entrants: readonly Entrant[],
   server: BenchServer,
-  node: string,
   { quick, everyday: { rounds = quick ? 5 : 21 } }: Context,
 ): Promise<Figure[]> {
   const cpuMs = new Map(entrants.map(({ who }) => [who, [] as number[]]));
   // The first round only fills the page cache and warms up the server.
   for (let round = 0; round <= rounds; round++) {
-    await withServices(orderOf(entrants, round), server, node, async (services) => {
+    await withServices(orderOf(entrants, round), server, async (services) => {
       for (const [who, service] of services) {
         const period = await service.answer();
         if (round > 0) cpuMs.get(who)?.push(period.cpuMs);
@@ -109,7 +107,7 @@ async function measureRate(
 ): Promise<Figure[]> {
   const periods = new Map(entrants.map(({ who }) => [who, [] as Period[]]));
   const memoryMb = new Map<string, number[]>();
-  await withServices(entrants, server, process.execPath, async (services) => {
+  await withServices(entrants, server, async (services) => {
     for (const service of services.values()) {
       await service.answer();
       service.say(`${perSecond}`);
@@ -150,11 +148,7 @@ async function measureRate(
   ];
 }
 
-async function measureRows(
-  stages: readonly Stage[],
-  { addon, newestNode }: Tools,
-  context: Context,
-): Promise<Findings> {
+async function measureRows(stages: readonly Stage[], { addon }: Tools, context: Context): Promise<Findings> {
   const clients: Entrant[] = [];
   for (const stage of stages) {
     const program = await addProgram(stage.installation.folder, "programs/steady-service.ts");
@@ -166,8 +160,7 @@ async function measureRows(
   // All clients use one server, so that its delays affect them alike.
   const { server } = stages[0] as Stage;
   const rows: Record<string, (row: string) => Promise<Figure[]>> = {
-    start: (row) => measureStart(row, clients, server, process.execPath, context),
-    ...(newestNode && { "start on the newest Node": (row) => measureStart(row, clients, server, newestNode, context) }),
+    start: (row) => measureStart(row, clients, server, context),
     "100/s": () => measureRate(100, clients, server, context),
     "1000/s": () => measureRate(1000, clients, server, context),
   };
@@ -193,7 +186,7 @@ export const steady: Suite = {
   needsNoBundles: true,
   async run(context) {
     const remarks: string[] = [];
-    const tools = await prepareTools(["official", "newest Node, bytes"], remarks);
+    const tools = await prepareTools(["official"], remarks);
     const { figures, notes } = await withStages(context, startInstalled, (all) => measureRows(all, tools, context));
     return { figures, notes: [...notes, ...remarks] };
   },

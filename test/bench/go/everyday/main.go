@@ -67,8 +67,9 @@ func main() {
 		case "open":
 			topic, count = step[1], must(strconv.Atoi(step[2]))
 			subscribe(client, topic).Close()
+			// Go has no threshold for compression, and the other clients compress no entry as small as an order.
 			producer = must(client.CreateProducer(pulsar.ProducerOptions{
-				Topic: topic, Schema: schema, CompressionType: pulsar.LZ4,
+				Topic: topic, Schema: schema,
 				BatcherBuilderType: pulsar.KeyBasedBatchBuilder, BatchingMaxPublishDelay: time.Millisecond}))
 		case "send":
 			send(producer, orders, count, window)
