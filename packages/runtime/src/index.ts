@@ -20,7 +20,7 @@ export { FrameJoiner, type FrameOutput } from "./kit/frame-joiner.ts";
 export { inCurrentZone, keepUnwrapped } from "./kit/frameworks.ts";
 export { Heap } from "./kit/heap.ts";
 export { isHex } from "./kit/hex.ts";
-export { hasIdentity, isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
+export { identityTest, isDate, isRegExp, isThenable, shareIdentity } from "./kit/identity.ts";
 export { ignoreFailure } from "./kit/ignore-failure.ts";
 export { isBytes } from "./kit/is-bytes.ts";
 export { joined } from "./kit/joined.ts";

@@ -1,17 +1,20 @@
 // What producers and consumers check without the code of transactions, which a bundle can then leave out.
-import { hasIdentity } from "@pulsewire/runtime";
+import { identityTest } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError } from "../errors/errors.ts";
 import { asOutage } from "../errors/outage.ts";
 import { checkOptions, duration } from "../options/check-options.ts";
 import type { TransactionOptions } from "../transactions/transaction.ts";
 import type { CoordinatedTransaction } from "./coordinated-transaction.ts";
 
+export const isTransaction: (value: unknown) => value is CoordinatedTransaction =
+  /* @__PURE__ */ identityTest("CoordinatedTransaction");
+
 /**
  * Returns the transaction, if any. Throws `InvalidConfigurationError` if the value is not a transaction, because the
  * message would otherwise be sent outside the transaction.
  */
 export function checkTransaction(value: unknown): CoordinatedTransaction | undefined {
-  if (value === undefined || hasIdentity<CoordinatedTransaction>(value, "CoordinatedTransaction")) return value;
+  if (value === undefined || isTransaction(value)) return value;
   throw new InvalidConfigurationError("transaction must be a transaction created by client.newTransaction");
 }
 

@@ -241,6 +241,81 @@ describe("a transaction", () => {
   });
 });
 
+describe("a coordinator that is slow to add a topic", () => {
+  async function startSlow(options = {}) {
+    const f = await start();
+    const producer = await f.client.createProducer({ topic: "t", ...options });
+    const transaction = await f.begin(60_000);
+    const answers = [];
+    f.broker.on(CommandType.ADD_PARTITION_TO_TXN, ({ requestId }, connection) => {
+      answers.push((more) =>
+        connection.send({ type: CommandType.ADD_PARTITION_TO_TXN_RESPONSE, body: { requestId, ...more } }),
+      );
+      return true;
+    });
+    return { ...f, producer, transaction, answers, texts: () => f.broker.sent.flatMap(({ texts }) => texts) };
+  }
+
+  it("gets no entry of a second transaction written on the strength of the first", async () => {
+    const { producer, transaction, begin, clock, answers, texts } = await startSlow();
+    const second = await begin(60_000);
+    const sends = [transaction, second, transaction].map((one, i) => producer.send({ data: `${i}`, transaction: one }));
+    await clock.advance(10);
+    expect([answers.length, texts()]).toEqual([2, []]);
+    answers[0]();
+    await clock.advance(10);
+    expect(texts()).toEqual(["0"]);
+    answers[1]();
+    await Promise.all(sends);
+    expect(texts()).toEqual(["0", "1", "2"]);
+  });
+
+  it("fails only the messages of the transaction if it refuses", async () => {
+    const { producer, transaction, clock, answers, texts } = await startSlow({ batchingEnabled: false });
+    const sends = [transaction, undefined, transaction, undefined].map((one, i) =>
+      producer.send({ data: `${i}`, transaction: one }).then(
+        () => "stored",
+        ({ code, notStored }) => [code, notStored],
+      ),
+    );
+    await clock.advance(10);
+    answers[0]({ error: ServerError.TransactionNotFound, message: "on purpose" });
+    await clock.advance(10);
+    const refused = ["TransactionNotFound", true];
+    expect([await Promise.all(sends), texts()]).toEqual([
+      [refused, "stored", refused, "stored"],
+      ["1", "3"],
+    ]);
+    expect(await outcome(transaction.commit())).toBe("TransactionHasFailedOperation");
+  });
+
+  it("does not end a burst that waits for room", async () => {
+    const { producer, transaction, clock, answers, texts } = await startSlow({
+      maxPendingMessages: 2,
+      queueFullGraceMs: 100,
+    });
+    const sends = [..."abcde"].map((data) => outcome(producer.send({ data, transaction })));
+    await clock.advance(1000);
+    answers[0]();
+    await clock.advance(10);
+    expect([await Promise.all(sends), texts().join("")]).toEqual([Array(5).fill("resolved"), "abcde"]);
+  });
+
+  it("is named by the timeout, after which the message is never written", async () => {
+    const { producer, transaction, clock, answers, texts } = await startSlow({ sendTimeoutMs: 500 });
+    const failed = producer.send({ data: "late", transaction }).catch((error) => error);
+    await clock.advance(600);
+    expect(await failed).toMatchObject({
+      code: "Timeout",
+      notStored: true,
+      message: expect.stringContaining("for their transaction"),
+    });
+    answers[0]();
+    await producer.send("next");
+    expect(texts()).toEqual(["next"]);
+  });
+});
+
 describe("the end of a transaction", () => {
   /** Treats the requests to end a transaction in turn: `drop` ends the connection, and a number is an error. */
   async function endingWith(...answers) {

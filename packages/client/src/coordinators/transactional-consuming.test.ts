@@ -163,6 +163,41 @@ describe("an acknowledgement in a transaction", () => {
     },
   );
 
+  it("of a list fails only the messages that the broker refuses, and drops one that is already acknowledged", async () => {
+    const f = await coordinated({ type: "Shared" });
+    const texts = ["held", "gone", "fine"];
+    for (const [entryId, text] of texts.entries()) f.broker.deliver({ entryId, texts: [text] });
+    const messages = await take(f.consumer, 3);
+    f.broker.on(CommandType.ACK, ({ requestId, consumerId, messageId: [{ entryId }] }, connection) => {
+      if (entryId === 2) return false;
+      connection.send({
+        type: CommandType.ACK_RESPONSE,
+        body: { requestId, consumerId, ...[PENDING, ACKNOWLEDGED][entryId] },
+      });
+      return true;
+    });
+    const transaction = await f.client.newTransaction();
+    await expect(f.consumer.acknowledge(messages, { transaction })).rejects.toThrow("in pending ack");
+    await f.clock.advance(1000);
+    expect([acks(f).map(([, ...ids]) => `${ids}`), redelivered(f)]).toEqual([["0,1,2", "1", "2"], [[0]]]);
+    expect(f.consumer.stats().acknowledged).toBe(1);
+    expect([await outcome(transaction.commit()), commits(f)]).toEqual(["TransactionHasFailedOperation", 0]);
+  });
+
+  it("of a list never commits if the broker has taken one of its messages back", async () => {
+    const f = await coordinated({ type: "Shared" });
+    f.broker.deliver({ entryId: 0, texts: ["old"] });
+    const [old] = await take(f.consumer, 1);
+    f.broker.connection.drop();
+    await f.clock.advance(1000);
+    for (const entryId of [1, 2]) f.broker.deliver({ entryId, texts: ["new"] });
+    const [before, after] = await take(f.consumer, 2);
+    const transaction = await f.client.newTransaction();
+    expect(await outcome(f.consumer.acknowledge([before, old, after], { transaction }))).toBe("TransactionConflict");
+    expect([await outcome(transaction.commit()), commits(f)]).toEqual(["TransactionHasFailedOperation", 0]);
+    expect(acks(f)).toEqual([["individual", "1", "2"]]);
+  });
+
   it("stays with the first transaction if a second one conflicts with it", async () => {
     const f = await coordinated({ type: "Shared" });
     f.broker.deliver({ entryId: 3, texts: ["a"] });

@@ -165,6 +165,13 @@ describe("a producer of a scalable topic", () => {
     });
     const sends = [producer.send({ data: "1", key: "a", transaction })];
     await clock.advance(10);
+    // Pulsar terminates a segment before it announces the successors.
+    broker.on(CommandType.SEND, ({ producerId, sequenceId }, connection) => {
+      if (producerId !== broker.of(CommandType.PRODUCER)[0]?.producerId) return false;
+      const body = { producerId, sequenceId, error: ServerError.TopicTerminatedError, message: "terminated" };
+      connection.send({ type: CommandType.SEND_ERROR, body });
+      return true;
+    });
     await push(HALVES);
     sends.push(producer.send({ data: "2", key: "a", transaction }));
     // The commit waits for the messages.
@@ -173,7 +180,9 @@ describe("a producer of a scalable topic", () => {
     answer();
     await clock.advance(10);
     await Promise.all([...sends, committed]);
-    expect(arrived(broker)).toEqual({ "0000-7fff-1": ["1", "2"] });
+    expect(arrived(broker)["0000-7fff-1"]).toEqual(["1", "2"]);
+    const added = broker.of(CommandType.ADD_PARTITION_TO_TXN).flatMap(({ partitions }) => partitions);
+    expect(added.map((name) => name.split("/").at(-1))).toEqual(["0000-ffff-0", "0000-7fff-1"]);
   });
 
   it("does not wait for a message that cannot be added to its transaction", async () => {

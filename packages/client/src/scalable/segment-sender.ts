@@ -61,7 +61,7 @@ export class SegmentSender {
   /** The messages that wait until the producer is open. */
   readonly #line: SendLine;
   #next = 0;
-  /** The number of messages that have a place and are neither settled nor held. */
+  /** The number of messages that are neither settled nor held. */
   #unsettled = 0;
   readonly #held: HeldMessage[] = [];
   readonly #limit: TimeLimit;
@@ -85,7 +85,7 @@ export class SegmentSender {
     return this.#state !== "open";
   }
 
-  /** Whether the outcome of every message that was sent to the segment is known. Also false while a place is reserved. */
+  /** Whether the outcome of every message that was sent to the segment is known. */
   get settled(): boolean {
     return this.#unsettled === 0;
   }
@@ -99,24 +99,10 @@ export class SegmentSender {
     return this.#opening;
   }
 
-  /**
-   * Returns the next place in the order of the messages. Either `send` or `cancel` must follow. Until then, no later
-   * message can continue in the successors of the segment.
-   */
-  reserve(): number {
+  /** Sends a message after all others. */
+  send(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
+    const order = this.#next++;
     this.#unsettled++;
-    return this.#next++;
-  }
-
-  /** Gives up a reserved place. */
-  cancel(): void {
-    this.#onSettled();
-  }
-
-  /** Sends a message, at its reserved place or after all others. */
-  send(message: ProducerMessage, waitedMs: number, reserved?: number): Promise<MessageId> {
-    if (this.#state === "released") return this.#options.sendAgain(message, waitedMs);
-    const order = reserved ?? this.reserve();
     if (this.#state === "sealed") {
       const id = this.#hold(order, message, waitedMs);
       this.#onSettled();

@@ -1,7 +1,7 @@
-import { type AckObserver, hasIdentity } from "@pulsewire/runtime";
+import type { AckObserver } from "@pulsewire/runtime";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
-import { checkTransaction } from "../../coordinators/transaction-checks.ts";
+import { checkTransaction, isTransaction } from "../../coordinators/transaction-checks.ts";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
 import type { MessageId } from "../../messages/message-id.ts";
@@ -16,6 +16,8 @@ import type { MessageStates } from "./message-states.ts";
 
 /** A message to acknowledge, or its id. */
 export type Target = Message<unknown> | MessageId;
+/** A target that `statesOf` has accepted, and that therefore belongs to this consumer. */
+type Place = ReceivedMessage | MessageId;
 
 const OPTIONS: Readonly<Record<keyof AcknowledgeOptions, true>> = { transaction: true };
 
@@ -64,7 +66,7 @@ export class ConsumerAcknowledger {
   }
 
   negativeAcknowledge(target: Target): void {
-    this.#parts.statesOf(target, "negativeAcknowledge").negativeAcknowledge(target as MessageId | ReceivedMessage);
+    this.#parts.statesOf(target, "negativeAcknowledge").negativeAcknowledge(target as Place);
   }
 
   /**
@@ -72,7 +74,7 @@ export class ConsumerAcknowledger {
    * the topic of a message has been deleted, acknowledges the other messages first and then rejects.
    */
   async #acknowledgeAll(targets: readonly Target[], options: AcknowledgeOptions | undefined): Promise<void> {
-    transactionOf("acknowledge", options);
+    const transaction = transactionOf("acknowledge", options);
     let deleted: AlreadyClosedError | undefined;
     const live = targets.filter((target) => {
       try {
@@ -84,8 +86,21 @@ export class ConsumerAcknowledger {
         return false;
       }
     });
-    await Promise.all(live.map((target) => this.#acknowledgeOne(target, options, false)));
+    if (transaction === undefined)
+      await Promise.all(live.map((target) => this.#acknowledgeOne(target, options, false)));
+    else {
+      const lists = Map.groupBy(live as Place[], (place) => this.#parts.statesOf(place, "acknowledge"));
+      await Promise.all(lists.entries().map(([states, places]) => this.#acknowledgeIn(transaction, states, places)));
+    }
     if (deleted !== undefined) throw deleted;
+  }
+
+  #acknowledgeIn(transaction: CoordinatedTransaction, states: MessageStates, places: readonly Place[]): Promise<void> {
+    for (const place of places) this.#parts.observer?.onAcknowledged(place, false);
+    return states.acknowledgeIn(
+      transaction,
+      places.filter((place) => !states.acknowledgesLater(place, transaction)),
+    );
   }
 
   #acknowledgeOne(target: Target, options: AcknowledgeOptions | undefined, cumulative: boolean): Promise<void> {
@@ -93,11 +108,11 @@ export class ConsumerAcknowledger {
     try {
       const transaction = transactionOf(call, options);
       const states = this.#parts.statesOf(target, call);
-      // `statesOf` accepts only ids and messages of this consumer.
-      const place = target as MessageId | ReceivedMessage;
+      const place = target as Place;
+      if (transaction !== undefined && !cumulative) return this.#acknowledgeIn(transaction, states, [place]);
       this.#parts.observer?.onAcknowledged(place, cumulative);
       if (states.acknowledgesLater(place, transaction)) return Promise.resolve();
-      if (transaction !== undefined) return states.acknowledgeIn(transaction, place, cumulative);
+      if (transaction !== undefined) return states.acknowledgeCumulativeIn(transaction, place);
       const done = cumulative ? states.acknowledgeCumulative(place) : states.acknowledge(place);
       return this.#parts.hooks.acknowledged(cumulative ? "onAcknowledgeCumulative" : "onAcknowledge", target, done);
     } catch (error) {
@@ -124,7 +139,7 @@ function isSeveral(target: Target | readonly Target[]): target is readonly Targe
 function transactionOf(call: string, options: AcknowledgeOptions | undefined): CoordinatedTransaction | undefined {
   // A number is the index of `messages.map(consumer.acknowledge.bind(consumer))`.
   if (options === undefined || typeof options === "number") return undefined;
-  if (hasIdentity<CoordinatedTransaction>(options, "CoordinatedTransaction")) {
+  if (isTransaction(options)) {
     throw new InvalidConfigurationError(
       `the second argument of ${call} must be { transaction }, not the transaction itself`,
     );

@@ -1,11 +1,16 @@
 import type { CoordinatedTransaction, TransactionOutcome } from "../../coordinators/coordinated-transaction.ts";
 import { takenBackError } from "../../coordinators/transaction-checks.ts";
-import { toPulsarError } from "../../errors/errors.ts";
+import { type PulsarError, toPulsarError } from "../../errors/errors.ts";
 import { type AckPlace, comparePlaces } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { FailedMessages } from "./failed-messages.ts";
 import type { Loan, Pending } from "./loan.ts";
 import type { Loans } from "./loans.ts";
+
+interface Member {
+  readonly place: AckPlace;
+  readonly loan: Loan | undefined;
+}
 
 /** The messages of one partition that open transactions have acknowledged. They are settled or fail when these end. */
 export class TransactionMembers {
@@ -18,33 +23,55 @@ export class TransactionMembers {
     this.#failures = failures;
   }
 
-  async acknowledgeIn(target: AckPlace, pending: Pending): Promise<void> {
+  /** Acknowledges messages as one operation of their transaction. Rejects with the first error. */
+  async acknowledgeIn(targets: readonly AckPlace[], pending: Pending): Promise<void> {
+    if (targets.length === 0) return;
     const { acknowledger, delivered, topic, options } = this.#loans.partition;
-    const { transaction, cumulative, rewinds } = pending;
-    const place = delivered.complete(target);
+    const { transaction, cumulative } = pending;
     const { lentFrom } = this.#loans;
-    const loan = this.#join(target instanceof ReceivedMessage ? target : place, pending);
+    const members = targets.map((target): Member => {
+      const place = delivered.complete(target);
+      return { place, loan: this.#join(target instanceof ReceivedMessage ? target : place, pending) };
+    });
+    let errors: Map<AckPlace, PulsarError> | undefined;
     try {
       await transaction.acknowledge(topic, options.subscription, async () => {
-        await acknowledger.acknowledgeIn(transaction.id, place, cumulative);
-        // Another consumer can have got the message before the broker had this acknowledgement, and Pulsar may accept both.
-        if (this.#loans.lentFrom !== lentFrom) {
-          if (loan !== undefined) loan.detail ??= { isFinal: false, isOutage: true, reason: undefined };
-          throw takenBackError(topic);
+        errors = await acknowledger.acknowledgeIn(
+          transaction.id,
+          members.map(({ place }) => place),
+          cumulative,
+        );
+        // Another consumer can have got the messages before the broker had this acknowledgement, and Pulsar may accept both.
+        const takenBack = this.#loans.lentFrom === lentFrom ? undefined : takenBackError(topic);
+        for (const { place, loan } of members) {
+          if (errors.has(place)) continue;
+          if (takenBack !== undefined) {
+            if (loan !== undefined) loan.detail ??= { isFinal: false, isOutage: true, reason: undefined };
+            errors.set(place, takenBack);
+          } else if (cumulative) this.#coveredBy(transaction, place);
+          else this.#loans.settle(place);
         }
-        if (cumulative) this.#coveredBy(transaction, place);
-        else this.#loans.settle(place);
+        const [first] = errors.values();
+        if (first !== undefined) throw first;
       });
-    } catch (error) {
-      if (loan?.stage !== "transaction" || loan.pending?.transaction !== transaction) throw error;
-      // Another attempt is useless if an earlier one has acknowledged the message, although its result was lost.
-      const isGone = !cumulative && /already acked/.test(toPulsarError(error).message);
-      // An operator can have skipped only the first chunks.
-      if (isGone && place.chunks !== undefined) acknowledger.repeat(place);
-      if (isGone) this.#loans.acknowledged(place, loan);
-      else this.#failures.retry(this.#undo(loan, rewinds ? pending : { ...pending, cause: "negative" }, "unknown"));
-      throw error;
+    } catch (ofAll) {
+      for (const member of members) {
+        const error = errors === undefined ? toPulsarError(ofAll) : errors.get(member.place);
+        if (error !== undefined) this.#onRefused(member, pending, error);
+      }
+      throw ofAll;
     }
+  }
+
+  #onRefused({ place, loan }: Member, pending: Pending, error: PulsarError): void {
+    const { transaction, cumulative, rewinds } = pending;
+    if (loan?.stage !== "transaction" || loan.pending?.transaction !== transaction) return;
+    // Another attempt is useless if an earlier one has acknowledged the message, although its result was lost.
+    const isGone = !cumulative && /already acked/.test(error.message);
+    // An operator can have skipped only the first chunks.
+    if (isGone && place.chunks !== undefined) this.#loans.partition.acknowledger.repeat(place);
+    if (isGone) this.#loans.acknowledged(place, loan);
+    else this.#failures.retry(this.#undo(loan, rewinds ? pending : { ...pending, cause: "negative" }, "unknown"));
   }
 
   /** Moves a message into a transaction. Returns `undefined` if its state does not depend on this transaction. */

@@ -10,6 +10,8 @@ export interface BurstWatchOptions {
   readonly clock: Clock;
   /** Time without progress after which the broker counts as stalled. */
   readonly graceMs: number;
+  /** Returns whether the broker has nothing to confirm, because the next entry waits for another party. */
+  readonly isExcused: () => boolean;
   /** Rejects the sends that wait. */
   onStalled(): void;
 }
@@ -46,7 +48,7 @@ export class BurstWatch {
   }
 
   readonly #check = (): void => {
-    this.#checksWithoutProgress++;
+    if (!this.#options.isExcused()) this.#checksWithoutProgress++;
     if (!this.isStalled) return;
     this.stop();
     this.#options.onStalled();

@@ -10,7 +10,7 @@ import type { MessageId } from "../../messages/message-id.ts";
 import type { ProducerMessage } from "../../messages/producer-message.ts";
 import type { Amount } from "../../observability/telemetry.ts";
 import type { Batcher } from "./batcher.ts";
-import { BurstWatch } from "./burst-watch.ts";
+import { BurstWatch, type BurstWatchOptions } from "./burst-watch.ts";
 import type { PayloadPool } from "./payload-pool.ts";
 
 /** A send that waits for room or for its partition, or a flush that waits for earlier sends. */
@@ -35,6 +35,7 @@ export interface SendAdmissionOptions {
   /** Whether a send without room waits or rejects. */
   readonly blockIfQueueFull: boolean;
   readonly queueFullGraceMs: number;
+  readonly isExcused: BurstWatchOptions["isExcused"];
   readonly limit: TimeLimit;
   readonly payloads: PayloadPool;
   readonly counted: UnsettledMessages | undefined;
@@ -66,9 +67,9 @@ export class SendAdmission implements MemoryWaiter {
 
   constructor(options: SendAdmissionOptions) {
     this.#options = options;
-    const { clock, blockIfQueueFull, queueFullGraceMs: graceMs } = options;
+    const { clock, blockIfQueueFull, queueFullGraceMs: graceMs, isExcused } = options;
     if (blockIfQueueFull || graceMs === 0) return;
-    this.#burst = new BurstWatch({ clock, graceMs, onStalled: () => this.#refuseWaiting() });
+    this.#burst = new BurstWatch({ clock, graceMs, isExcused, onStalled: () => this.#refuseWaiting() });
   }
 
   /** The messages and bytes that have been accepted but not released. */

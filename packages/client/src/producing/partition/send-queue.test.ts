@@ -247,7 +247,8 @@ describe("after lost answers", () => {
 
   it("can reject only the entries of transactions", async () => {
     const { queue, add, outcomes } = start();
-    for (const [id, first] of [{ transaction: {} }, { transaction: {} }, {}, undefined].entries()) add(id, { first });
+    const transaction = { [Symbol.for("pulsewire.CoordinatedTransaction")]: true, join: () => undefined };
+    for (const [id, first] of [{ transaction }, { transaction }, {}, undefined].entries()) add(id, { first });
     queue.rejectTransactions(refused);
     expect(await outcomes()).toEqual({ 0: "NotAllowed", 1: "NotAllowed" });
   });

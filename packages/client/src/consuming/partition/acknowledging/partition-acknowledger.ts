@@ -1,5 +1,5 @@
 import { migratedError } from "../../../coordinators/transaction-checks.ts";
-import { switchedError } from "../../../errors/errors.ts";
+import { type PulsarError, switchedError } from "../../../errors/errors.ts";
 import type { TransactionId } from "../../../transactions/transaction-id.ts";
 import type { AckPlace } from "../entries/places.ts";
 import type { ConsumerWire } from "../wire/consumer-wire.ts";
@@ -58,8 +58,12 @@ export class PartitionAcknowledger {
     return this.#parts.acks.acknowledgeCumulative(place);
   }
 
-  /** Acknowledges a message as part of a transaction. Rejects with the broker's error. */
-  async acknowledgeIn(transaction: TransactionId, place: AckPlace, cumulative: boolean): Promise<void> {
+  /** Acknowledges messages as part of a transaction. Resolves with the errors of those that have failed. */
+  async acknowledgeIn(
+    transaction: TransactionId,
+    places: readonly AckPlace[],
+    cumulative: boolean,
+  ): Promise<Map<AckPlace, PulsarError>> {
     const { topic, consumer } = this.#scope;
     const { acks, splitBatches } = this.#parts;
     splitBatches.onTransaction();
@@ -69,8 +73,9 @@ export class PartitionAcknowledger {
     if (consumer.life !== life) throw switchedError();
     // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
     acks.flush();
-    await this.#transactionAcks.send(transaction, place, cumulative);
-    this.#scope.consumer.observer.acknowledged(place, cumulative, true);
+    const errors = await this.#transactionAcks.send(transaction, places, cumulative);
+    for (const place of places) if (!errors.has(place)) consumer.observer.acknowledged(place, cumulative, true);
+    return errors;
   }
 
   /** Records that a transaction has acknowledged a message for good. */
