@@ -1,4 +1,4 @@
-# Runs all suites, and new seeds.
+# Runs all suites, new seeds, and the benchmarks.
 name: nightly
 
 on:
@@ -67,10 +67,11 @@ jobs:
           seed=$((100000000 + GITHUB_RUN_NUMBER * 10000 + ${{ strategy.job-index }} * 1000))
           npm run sim -- --seed "$seed" ${{ matrix.part }} --jobs "$(nproc)" --quiet
 
-  # Checks that hostile clients and unusual input stay within their time limits.
-  time-limits:
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+  benchmark-names:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -80,4 +81,29 @@ jobs:
           node-version: ^26.12
           cache: npm
       - run: npm ci
-      - run: npm run bench -- --only attacks,worst-cases --check
+      - id: list
+        run: |
+          names=$(npm run --silent bench -- --list)
+          echo "names=$names" >>"$GITHUB_OUTPUT"
+
+  # Checks the required values of each benchmark on a machine of its own. A missing peer fails the check.
+  benchmarks:
+    needs: benchmark-names
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: ${{ fromJSON(needs.benchmark-names.outputs.names) }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+        with:
+          cache: benchmarks
+      - name: Make room for the brokers' data
+        run: sudo rm -rf /usr/local/lib/android /usr/local/.ghcup /usr/share/dotnet /usr/share/swift
+      - run: npm ci
+      - run: test/interop/real-pulsar/setup.sh --cds
+      - run: npm run bench -- --only ${{ matrix.suite }} --check

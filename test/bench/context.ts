@@ -20,13 +20,13 @@ export interface Context {
   /** Fewer and shorter measurements, with less reliable results. */
   quick: boolean;
   bundles: Bundles;
-  /** Where the suite draws its graph, as SVG. Default: nowhere. */
-  graphFile: string | undefined;
   everyday: EverydayOptions;
-  /** Builds packages as they ship, unless the run uses the existing files. Default: the client and the server. */
-  buildPackages(names?: readonly string[]): void;
+  /** Builds the client and the server as they ship, unless the run uses the existing files. */
+  buildPackages(): void;
   /** Prints the current measurement. */
   progress(text: string): void;
+  /** Reports a peer that cannot run, which fails `--check`. */
+  skip(what: string, reason: string): void;
 }
 
 export interface Suite {

@@ -83,13 +83,28 @@ function verdict(row: readonly Figure[], kind: "required" | "target"): string {
 }
 
 /** Returns the ratio to the best peer. Above 1, ours is better. */
-function ratio(row: readonly Figure[]): string {
+function leadIn(row: readonly Figure[]): number | undefined {
   const ours = row.find((f) => f.who === OURS);
   const peers = row.filter((f) => !f.who.startsWith(OURS) && !isLimit(f));
-  if (ours === undefined || peers.length === 0) return "";
-  const more = ours.more ?? true;
-  const best = more ? Math.max(...peers.map((f) => f.value)) : Math.min(...peers.map((f) => f.value));
-  return `${(more ? ours.value / best : best / ours.value).toFixed(2)} ×`;
+  if (ours === undefined || peers.length === 0) return undefined;
+  const values = peers.map((f) => f.value);
+  return (ours.more ?? true) ? ours.value / Math.max(...values) : Math.min(...values) / ours.value;
+}
+
+function ratio(row: readonly Figure[]): string {
+  const lead = leadIn(row);
+  return lead === undefined ? "" : `${lead.toFixed(2)} ×`;
+}
+
+/** What every lead over a program in a JVM has in common. Rates are noisy, so only a deficit of a tenth fails `--check`. */
+export const LEAD = { section: "Leads", who: OURS, unit: "×", required: 0.9, isAgainstJvm: true } as const;
+
+/** Returns our lead over the best peer in each row whose name matches. */
+export function leadsOf(figures: readonly Figure[], rows: RegExp, target: number): Figure[] {
+  return [...Map.groupBy(figures, (f) => f.what)].flatMap(([what, row]) => {
+    const value = rows.test(what) ? leadIn(row) : undefined;
+    return value === undefined ? [] : { ...LEAD, what, value, target };
+  });
 }
 
 function ofLimit(row: readonly Figure[]): string {

@@ -2,13 +2,11 @@
 // subscribes to a new topic, produces the messages in batches, and then consumes and acknowledges them. With `single`, it
 // awaits each receipt, and leaves the messages in the receiver queue.
 // It prints a `PeerLine`, and runs again for each line of its input.
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { realPulsarHome } from "../support/real-broker.ts";
-import type { Bundles } from "./bundle.ts";
+import type { Context } from "./context.ts";
 import { OURS } from "./figures.ts";
 import { type Dialogue, output, startDialogue } from "./program.ts";
-import { hasPulsarPerf } from "./pulsar-perf.ts";
 
 /** The result of one run. Values that were not measured are absent. */
 export interface PeerLine {
@@ -22,10 +20,6 @@ export interface PeerLine {
 export interface Peer {
   name: string;
   command: readonly string[];
-  /** For a client that is too slow to run in each round: the workloads that it runs only in the last one. */
-  runsOnce?: "always" | "batched";
-  /** Prepares the client. Returns the reason if it is not available. */
-  prepare(): Promise<string | undefined>;
 }
 
 /** A running client, which stays warm between its runs. */
@@ -57,34 +51,6 @@ export async function buildGo(folder: string): Promise<string> {
   return goProgram(folder);
 }
 
-function prepareGo(): Promise<string | undefined> {
-  return buildGo(".").then(
-    () => undefined,
-    (error: Error) => `the Go peer does not build: ${error.message}`,
-  );
-}
-
-const python = process.env.BENCH_PYTHON ?? join(import.meta.dirname, "../../.cache/interop/venv/bin/python");
-
-async function hasPython(): Promise<string | undefined> {
-  if (!existsSync(python)) return `${python} does not exist; set BENCH_PYTHON to a Python with pulsar-client`;
-  return output([python, "-c", "import pulsar"]).then(
-    () => undefined,
-    () => `${python} has no pulsar-client`,
-  );
-}
-
-const flexFolder = join(import.meta.dirname, "../../.cache/peers/pulsar-flex");
-
-/** Installs another JavaScript client, which only this benchmark needs. */
-async function fetchFlex(): Promise<string | undefined> {
-  if (existsSync(join(flexFolder, "node_modules/pulsar-flex"))) return undefined;
-  return output(["npm", "install", "--no-save", "--no-audit", "--prefix", flexFolder, "pulsar-flex@1.1.1"]).then(
-    () => undefined,
-    (error: Error) => `pulsar-flex cannot be installed: ${error.message}`,
-  );
-}
-
 /**
  * Returns the command that runs a file in `java` with the options of `pulsar-perf`.
  * @param client Whether to use the client of Pulsar's tools, or the one that comes with the broker.
@@ -98,22 +64,11 @@ export function javaCommand(file: string, client: "tools" | "broker"): string[] 
 }
 
 /** Returns our client and its peers. */
-export function peers(bundles: Bundles): readonly Peer[] {
-  const here = (path: string): string => join(import.meta.dirname, path);
+export async function peers({ bundles, skip }: Context): Promise<Peer[]> {
+  const go = await buildGo(".").catch((error: Error) => skip("Go", error.message));
   return [
-    { name: OURS, command: [process.execPath, bundles.client], prepare: async () => undefined },
-    { name: "Go", command: [goProgram(".")], prepare: prepareGo },
-    { name: "Python", command: [python, here("python/bench.py")], runsOnce: "batched", prepare: hasPython },
-    {
-      name: "Java",
-      command: javaCommand("Bench.java", "tools"),
-      prepare: async () => (hasPulsarPerf ? undefined : "Pulsar's tools were not found; set REAL_PULSAR_HOME"),
-    },
-    {
-      name: "pulsar-flex",
-      command: [process.execPath, here("flex/bench.cjs"), flexFolder],
-      runsOnce: "always",
-      prepare: fetchFlex,
-    },
+    { name: OURS, command: [process.execPath, bundles.client] },
+    ...(go ? [{ name: "Go", command: [go] }] : []),
+    { name: "Java", command: javaCommand("Bench.java", "tools") },
   ];
 }

@@ -1,12 +1,9 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { realPulsarHome } from "../support/real-broker.ts";
 import { median } from "./figures.ts";
 import { output } from "./program.ts";
 
 const tool = join(realPulsarHome, "bin/pulsar-perf");
-
-export const hasPulsarPerf: boolean = existsSync(join(realPulsarHome, "lib-tools")) && existsSync(tool);
 
 export interface PerfRun {
   perSecond: number;

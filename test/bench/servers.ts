@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { realPulsarHome, startRealBroker } from "../support/real-broker.ts";
+import type { Context } from "./context.ts";
 import { FROM_SOURCES, serve } from "./program.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -41,11 +42,14 @@ export async function startDurable(bundle: string, flags: readonly string[] = []
   return { ...server, stop };
 }
 
-/** Returns the reason if no real broker is available. */
-export function realMissing(): string | undefined {
-  return existsSync(join(realPulsarHome, "lib/.done"))
-    ? undefined
-    : "Apache Pulsar was not found; run test/interop/real-pulsar/setup.sh and set REAL_PULSAR_HOME";
+/** The name of the real broker in the tables. */
+export const REAL = "Apache Pulsar";
+
+/** Returns whether the real broker is installed with its tools, and reports it as skipped otherwise. */
+export function hasReal({ skip }: Context): boolean {
+  if (["lib", "lib-tools"].every((folder) => existsSync(join(realPulsarHome, folder, ".done")))) return true;
+  skip(REAL, "run test/interop/real-pulsar/setup.sh, or set REAL_PULSAR_HOME");
+  return false;
 }
 
 /** Starts a real broker without data. */

@@ -6,8 +6,8 @@ import type { BenchServer } from "./servers.ts";
 
 export const shippedFile = (name: string, file: string): string => join(root, "packages", name, "dist", file);
 
-export function buildPackages(names: readonly string[] = ["client", "server"]): void {
-  for (const name of names) {
+export function buildPackages(): void {
+  for (const name of ["client", "server"]) {
     execFileSync(process.execPath, [join(root, "scripts", "package.mjs")], { cwd: join(root, "packages", name) });
   }
 }

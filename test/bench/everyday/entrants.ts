@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { installAddon } from "../../interop/addon/clients.ts";
 import { launchChromium } from "../../support/chromium.ts";
+import type { Context } from "../context.ts";
 import { buildGo, javaCommand } from "../peers.ts";
 import type { BenchServer } from "../servers.ts";
 import { OrderEvent } from "./events.ts";
@@ -28,11 +29,11 @@ export interface Tools {
   readonly hasChromium?: boolean | undefined;
 }
 
-/** Prepares the tools with which the names of some rows start. The notes name their versions, or say why they are missing. */
-export async function prepareTools(names: readonly RowName[], notes: string[]): Promise<Tools> {
+/** Prepares the tools with which the names of some rows start. The notes name their versions. */
+export async function prepareTools(names: readonly RowName[], { skip }: Context, notes: string[] = []): Promise<Tools> {
   const prepared = async <T>(name: string, prepare: () => Promise<T>): Promise<T | undefined> => {
     if (!names.some((row) => row.startsWith(name))) return undefined;
-    return prepare().catch((error: Error) => void notes.push(`${name} skipped: ${error.message}`));
+    return prepare().catch((error: Error) => void skip(name, error.message));
   };
   return {
     addon: await prepared("official", () => installAddon("optimized")),

@@ -36,6 +36,8 @@ export const RATIOS: readonly Ratio[] = [
   { row: "jsonSchema(transforms)", to: ["transforms by hand"], measure: "send", required: 1.7, target: 1.7 },
   { row: "jsonSchema(mask)", to: ["mask by hand"], measure: "send", required: 1.7, target: 1.7 },
   { row: "jsonSchema(union of events)", to: ["union of events by hand"], measure: BOTH, required: 1.3, target: 1.3 },
+  { row: "jsonSchema(definition)", to: ["JSON by hand"], measure: BOTH, required: 1.3, target: 1.3 },
+  { row: "avroSchema", to: ["JSON by hand"], measure: BOTH, required: 0.9, target: 0.9 },
   { row: KEY_BATCHES, to: ["bytes"], measure: "send", required: 2, target: 1.5 },
   { row: KEY_BATCHES, to: ["bytes"], measure: "server", required: 3, target: 2 },
   { row: "LZ4", to: ["bytes"], measure: "send", required: 2, target: 1.5 },

@@ -1,11 +1,9 @@
 // Kills a broker with many topics under load, and prints how the others take them over, as one line of JSON.
-// Arguments: TOPICS MESSAGES_PER_SECOND [GRAPH.svg]
-import { writeFileSync } from "node:fs";
+// Arguments: TOPICS MESSAGES_PER_SECOND
 import { PulsarClient } from "@pulsewire/client";
 import type { Broker } from "../../../packages/server/src/broker/broker.ts";
 import { newPolicies } from "../../../packages/server/src/broker/resources/resources.ts";
 import { type RunningCluster, startRunningCluster } from "../../../packages/server/src/cluster/running-cluster.ts";
-import { graph } from "../broker-loss/graph.ts";
 import { MetadataWrites } from "../broker-loss/metadata-writes.ts";
 import { singleTakeovers } from "../broker-loss/single-takeovers.ts";
 import { TopicLoad } from "../broker-loss/topic-load.ts";
@@ -13,12 +11,10 @@ import { TopicLoad } from "../broker-loss/topic-load.ts";
 const NAMESPACE = "public/load";
 const BUNDLES = 64;
 const LOST = 1;
-/** Maximum number of intervals in the graph. */
-const BARS = 60;
 const INTERVAL_MS = 100;
 const LIMIT_MS = 400_000;
 
-const [topicsText = "4000", rateText = "2000", graphFile] = process.argv.slice(2);
+const [topicsText = "4000", rateText = "2000"] = process.argv.slice(2);
 const topics = Number(topicsText);
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -44,17 +40,6 @@ async function assignAll(cluster: RunningCluster): Promise<void> {
   const owner = cluster.brokers[LOST] as Broker;
   await cluster.admin.resources.namespaces.create(NAMESPACE, newPolicies("standalone", BUNDLES));
   for (const bundle of await owner.bundles.bundlesOf(NAMESPACE)) await owner.ownership.acquire(bundle);
-}
-
-/** Returns how many moments are in each interval since `fromMs`. */
-function histogram(momentsMs: readonly number[], fromMs: number, intervalMs: number): number[] {
-  const intervals = Math.ceil((Math.max(...backMs) - fromMs) / intervalMs) + 1;
-  const counts = new Array<number>(intervals).fill(0);
-  for (const ms of momentsMs) {
-    const at = Math.floor((ms - fromMs) / intervalMs);
-    if (at >= 0 && at < intervals) counts[at] = (counts[at] as number) + 1;
-  }
-  return counts;
 }
 
 const single = (await singleTakeovers(300)).sort((a, b) => a - b);
@@ -98,19 +83,6 @@ console.log(
     longestTurnMs: longestMs,
   }),
 );
-if (graphFile !== undefined) {
-  const intervalMs = Math.ceil(quantile(waited, 1) / BARS / INTERVAL_MS) * INTERVAL_MS;
-  const moments = takeoverWrites.map(({ atMs }) => atMs);
-  let sum = 0;
-  const available = histogram(backMs, expiredMs, intervalMs).map((count) => {
-    sum += count;
-    return sum;
-  });
-  const name = `metadata writes per ${intervalMs} ms`;
-  const bars = { name, color: "#3b82f6", values: histogram(moments, expiredMs, intervalMs) };
-  const line = { name: "topics available again", color: "#f97316", values: available };
-  writeFileSync(graphFile, graph(`Takeover of ${topics} topics after the loss of a broker`, intervalMs, bars, line));
-}
 await client.close();
 await cluster.close();
 process.exit(0);

@@ -1,6 +1,6 @@
 // Measures our client with the same workload and the same JSON output as its peers. See `peers.ts`.
-// pulsewire-client.ts URL MESSAGES BYTES [produce,consume | produce | consume | run | single]
-// `produce`, `consume` and `run` alone work with a server that only receives or only sends.
+// pulsewire-client.ts URL MESSAGES BYTES [produce,consume | produce | consume | single]
+// `produce` and `consume` alone work with a server that only receives or only sends.
 import { createInterface } from "node:readline";
 import { setImmediate } from "node:timers/promises";
 import { GCProfiler } from "node:v8";
@@ -78,16 +78,6 @@ async function consume(consumer: Consumer): Promise<void> {
   }
 }
 
-/** Processes the messages in `consumer.run`. */
-async function run(consumer: Consumer): Promise<void> {
-  const done = new AbortController();
-  let processed = 0;
-  const handler = async (): Promise<void> => {
-    if (++processed === messages) done.abort();
-  };
-  await consumer.run(handler, { signal: done.signal });
-}
-
 const client = new PulsarClient({ serviceUrl: url, memoryLimitBytes: 512 * 1024 * 1024 });
 
 async function measureOnce(): Promise<void> {
@@ -108,7 +98,7 @@ async function measureOnce(): Promise<void> {
       phases.produced = await measured(() => produce(producer));
     }
     if (consumer !== undefined) {
-      phases.consumed = await measured(() => (mode === "run" ? run(consumer) : consume(consumer)));
+      phases.consumed = await measured(() => consume(consumer));
     }
   }
   await consumer?.close();

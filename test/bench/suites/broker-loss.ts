@@ -21,10 +21,10 @@ interface Loss {
   longestTurnMs: number;
 }
 
-async function run({ quick, progress, graphFile }: Context): Promise<Findings> {
+async function run({ quick, progress }: Context): Promise<Findings> {
   const topics = quick ? 400 : 4000;
   progress(`loss of a broker with ${topics} topics`);
-  const args = [String(topics), String(topics / 4), ...(graphFile === undefined ? [] : [graphFile])];
+  const args = [String(topics), String(topics / 4)];
   const { lines } = await output([process.execPath, ...FROM_SOURCES, program, ...args], {}, 900_000);
   const loss = JSON.parse(lines.at(-1) as string) as Loss;
   const { sent, lost, storedTwice, topicsBack } = loss;

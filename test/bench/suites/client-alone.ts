@@ -7,6 +7,7 @@ import type { Phase } from "../programs/pulsewire-client.ts";
 
 const programs = join(import.meta.dirname, "../programs");
 const TARGETS: Readonly<Record<number, number>> = { 1024: 500_000, 100: 1_000_000 };
+const SOCKET_SHARE = 0.3;
 
 async function phaseOf(program: string, mode: string, bytes: number, messages: number): Promise<Phase> {
   const broker = await serve(process.execPath, [...FROM_SOURCES, join(programs, "fake-broker.ts"), String(bytes)]);
@@ -39,31 +40,14 @@ async function run({ quick, bundles, progress }: Context): Promise<Findings> {
       };
       figures.push({ ...row("", "msg/s", (phase) => phase.perSecond, true), target });
       figures.push({ what: `${mode}d, ${text}`, who: LIMIT, value: median(limits) / bytes, unit: "msg/s" });
+      const value = (median(phases.map(({ perSecond }) => perSecond)) * bytes) / median(limits);
+      if (bytes === 1024)
+        figures.push({ what: `${mode}d, ${text} : ${LIMIT}`, who: OURS, value, unit: "×", target: SOCKET_SHARE });
       figures.push(row(", CPU", "s/M msg", (phase) => phase.cpuSecondsPerMillion, false));
       figures.push(row(", allocated on the heap", "MB/M msg", (phase) => phase.allocatedMbPerMillion, false));
     }
   }
-  figures.push(...(await handled(quick, bundles.client, progress)));
   return { figures, notes: ["The other side only acknowledges messages, or only sends prepared batches."] };
-}
-
-/**
- * Compares `consumer.run` with a loop that receives and acknowledges each message. They take turns, so that both run
- * under the same load.
- */
-async function handled(quick: boolean, program: string, progress: Context["progress"]): Promise<Figure[]> {
-  const modes = { consume: "in a receive loop", run: "by consumer.run" } as const;
-  const cpuSeconds = { consume: [] as number[], run: [] as number[] };
-  progress("receive loop and consumer.run");
-  for (let i = 0; i < (quick ? 1 : 5); i++) {
-    for (const mode of ["consume", "run"] as const) {
-      cpuSeconds[mode].push((await phaseOf(program, mode, 100, quick ? 1e6 : 3e6)).cpuSecondsPerMillion);
-    }
-  }
-  return (["consume", "run"] as const).map((mode) => {
-    const what = `processed ${modes[mode]}, 100 B, CPU`;
-    return { what, who: OURS, value: median(cpuSeconds[mode]), unit: "s/M msg", more: false };
-  });
 }
 
 export const clientAlone: Suite = { name: "client-alone", title: "Our client alone", run };

@@ -1,9 +1,9 @@
 import { type Context, SIZES, type Suite } from "../context.ts";
 import { settleDisk } from "../disk.ts";
-import type { Figure, Findings } from "../figures.ts";
+import { type Figure, type Findings, leadsOf } from "../figures.ts";
 import { type Peer, type PeerLine, peerProcess, peers } from "../peers.ts";
 import { orderOf, pairedRatio, summaryOf } from "../rounds.ts";
-import { type BenchServer, deleteTopic, realMissing, startReal } from "../servers.ts";
+import { type BenchServer, deleteTopic, hasReal, startReal } from "../servers.ts";
 
 interface Plan {
   what: string;
@@ -28,7 +28,7 @@ function plans(quick: boolean): Plan[] {
   const batched = SIZES.map(({ bytes, text }) => {
     // Large messages need more rounds, because flushes of the broker's write cache make their rate vary.
     const isLarge = bytes >= 1024;
-    const full = isLarge ? { rounds: 24, warmUpRounds: 6, brokers: 2 } : { rounds: 12, warmUpRounds: 2, brokers: 1 };
+    const full = isLarge ? { rounds: 12, warmUpRounds: 6, brokers: 4 } : { rounds: 12, warmUpRounds: 2, brokers: 1 };
     const counts = quick ? { rounds: 3, warmUpRounds: 2, brokers: 1 } : full;
     return { what: text, messages: isLarge ? 400_000 : 1_000_000, bytes, isSingle: false, ...counts };
   });
@@ -62,11 +62,9 @@ async function measure(plan: Plan, who: readonly Peer[], server: BenchServer, co
   const clients = who.map((peer) => ({ peer, process: peerProcess(peer, workload) }));
   const results: Result[] = [];
   const rounds = plan.warmUpRounds + plan.rounds;
-  const repeated = clients.filter(({ peer: { runsOnce } }) => (plan.isSingle ? runsOnce !== "always" : !runsOnce));
-  const once = clients.filter((client) => !repeated.includes(client));
   try {
     for (let round = 0; round < rounds; round++) {
-      for (const { peer, process } of [...orderOf(repeated, round), ...(round === rounds - 1 ? once : [])]) {
+      for (const { peer, process } of orderOf(clients, round)) {
         settleDisk();
         const run = await process.run();
         context.progress(`${peer.name}, ${plan.what}, round ${round + 1} of ${rounds}: ${ratesOf(run)} msg/s`);
@@ -87,7 +85,7 @@ function findingsOf(plan: Plan, who: readonly Peer[], results: readonly Result[]
   }));
   const figures = clients.flatMap(({ peer, runs }) => figuresOf(peer.name, plan, runs));
   const order = [...new Set(figures.map((f) => f.what))];
-  const [ours, ...others] = clients.filter(({ runs }) => runs.length === plan.rounds * plan.brokers);
+  const [ours, ...others] = clients;
   return {
     figures: order.flatMap((what) => figures.filter((f) => f.what === what)),
     notes: others.map(
@@ -106,15 +104,8 @@ function ratesOf({ produced_per_s, consumed_per_s, single_per_s }: PeerLine): st
 }
 
 async function run(context: Context): Promise<Findings> {
-  const missing = realMissing();
-  if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
-  const notes: string[] = [];
-  const ready: Peer[] = [];
-  for (const peer of peers(context.bundles)) {
-    const why = await peer.prepare();
-    if (why === undefined) ready.push(peer);
-    else notes.push(`${peer.name} skipped: ${why}`);
-  }
+  if (!hasReal(context)) return { figures: [], notes: [] };
+  const ready = await peers(context);
   const all = plans(context.quick);
   const results: Result[] = [];
   for (let left = Math.max(...all.map(({ brokers }) => brokers)); left > 0; left--) {
@@ -127,7 +118,8 @@ async function run(context: Context): Promise<Findings> {
   }
   const findings = all.map((plan) => findingsOf(plan, ready, results));
   const figures = findings.flatMap((found) => found.figures);
-  notes.push(...findings.flatMap((found) => found.notes));
+  figures.push(...leadsOf(figures, /^(produced|consumed)/, 1.1), ...leadsOf(figures, /^sent/, 1));
+  const notes = findings.flatMap((found) => found.notes);
   notes.push(
     "Batches of at most 1,000 messages, 128 KiB and 1 ms, at most 50,000 pending sends, receiver queue of 10,000. CPU time is for producing and consuming together.",
   );

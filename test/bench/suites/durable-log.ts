@@ -1,15 +1,16 @@
 import { join } from "node:path";
 import type { Context, Suite } from "../context.ts";
 import { settleDisk } from "../disk.ts";
-import { type Figure, type Findings, median, OURS } from "../figures.ts";
+import { type Figure, type Findings, LEAD, OURS } from "../figures.ts";
 import { cpuSeconds, FROM_SOURCES, output, residentMb } from "../program.ts";
-import { type BenchServer, flagsOf, realMissing, startDurable, startTunedReal, subscribe } from "../servers.ts";
+import { mediansOf, orderOf, summaryOf } from "../rounds.ts";
+import { type BenchServer, flagsOf, hasReal, REAL, startDurable, startTunedReal, subscribe } from "../servers.ts";
 import { shippedFile } from "../shipped.ts";
 
 const WRITERS = [1, 16, 256];
+const ROUNDS = 3;
 const ENTRY_BYTES = 1024;
 const programs = join(import.meta.dirname, "../programs");
-const REAL = "Apache Pulsar";
 /** Small caches, so that the backlog is read from files and memory stays bounded. */
 const SMALL_CACHES = [
   "managedLedgerCacheSizeMB=16",
@@ -24,18 +25,8 @@ const ONE_COPY = [
   "managedLedgerDefaultAckQuorum=1",
 ];
 
-interface Kind {
-  who: string;
-  start(context: Context): Promise<BenchServer>;
-}
-
 const startOurs = (cli: string): Promise<BenchServer> =>
   startDurable(cli, ["--bookies", "1", ...flagsOf(SMALL_CACHES)]);
-
-const kinds: readonly Kind[] = [
-  { who: OURS, start: ({ bundles }) => startOurs(bundles.cli) },
-  { who: REAL, start: () => startTunedReal(["journalSyncData=true", ...ONE_COPY, ...SMALL_CACHES]) },
-];
 
 interface Measured {
   perSecond: number;
@@ -52,23 +43,27 @@ async function perSecond(...args: Parameters<typeof measured>): Promise<number> 
   return (await measured(...args)).perSecond;
 }
 
-async function writers(who: string, server: BenchServer, { quick, progress }: Context): Promise<Figure[]> {
-  const figures: Figure[] = [];
-  progress(`${who}: warm up`);
-  await measured("writers.ts", server.serviceUrl, "bench-warm-up", 16, ENTRY_BYTES, quick ? 3 : 10);
-  for (const count of WRITERS) {
-    progress(`${who}: ${count} writers`);
-    const rounds: Measured[] = [];
-    for (let round = 0; round < (quick ? 1 : 3); round++) {
-      const topic = `persistent://public/default/bench-writers-${count}-${round}`;
-      rounds.push(await measured("writers.ts", server.serviceUrl, topic, count, ENTRY_BYTES, quick ? 3 : 6));
-    }
-    const by = `1 KiB, ${count} ${count === 1 ? "writer" : "writers"}`;
-    const [rate, p99] = [rounds.map((m) => m.perSecond), rounds.map((m) => m.p99Ms)];
-    figures.push({ what: `fsynced entries, ${by}`, who, value: median(rate), unit: "entries/s" });
-    figures.push({ what: `p99 of a receipt, ${by}`, who, value: median(p99), unit: "ms", more: false });
-  }
-  return figures;
+/** A running server. */
+interface Side {
+  who: string;
+  server: BenchServer;
+}
+
+async function writers({ who, server }: Side, count: number, round: number, { quick }: Context): Promise<Figure[]> {
+  const topic = `persistent://public/default/bench-writers-${count}-${round}`;
+  const { perSecond, p99Ms } = await measured(
+    "writers.ts",
+    server.serviceUrl,
+    topic,
+    count,
+    ENTRY_BYTES,
+    quick ? 3 : 6,
+  );
+  const by = `1 KiB, ${count} ${count === 1 ? "writer" : "writers"}`;
+  return [
+    { what: `fsynced entries, ${by}`, who, value: perSecond, unit: "entries/s" },
+    { what: `p99 of a receipt, ${by}`, who, value: p99Ms, unit: "ms", more: false },
+  ];
 }
 
 /** Measures the peak memory of a process during an operation. */
@@ -84,16 +79,14 @@ async function peakWhile(pid: number, work: Promise<number>): Promise<{ value: n
   }
 }
 
-async function backlog(who: string, server: BenchServer, { quick, progress }: Context): Promise<Figure[]> {
-  const entries = quick ? 100_000 : 1_000_000;
-  const topic = "persistent://public/default/bench-backlog";
+async function backlog({ who, server }: Side, round: number, { quick }: Context): Promise<Figure[]> {
+  const entries = quick ? 100_000 : 400_000;
+  const topic = `persistent://public/default/bench-backlog-${round}`;
   await subscribe(server, topic, "s");
-  progress(`${who}: ${entries} entries`);
   const beforeWrite = cpuSeconds(server.pid);
   const write = perSecond("catch-up.ts", server.serviceUrl, topic, entries, ENTRY_BYTES, "write");
   const written = await peakWhile(server.pid, write);
   const writing = (cpuSeconds(server.pid) - beforeWrite) / (entries / 1e6);
-  progress(`${who}: read from the start`);
   const read = await perSecond("catch-up.ts", server.serviceUrl, topic, entries, ENTRY_BYTES, "read");
   const count = entries.toLocaleString("en");
   return [
@@ -104,31 +97,65 @@ async function backlog(who: string, server: BenchServer, { quick, progress }: Co
   ];
 }
 
-async function run(context: Context): Promise<Findings> {
-  const missing = realMissing();
-  const notes = missing === undefined ? [] : [`${REAL} skipped: ${missing}`];
-  const figures: Figure[] = [];
+/** Starts our server and its peer, which is the baseline or the real broker. */
+async function startSides(context: Context, stack: AsyncDisposableStack): Promise<Side[]> {
+  const started = async (who: string, starting: Promise<BenchServer>): Promise<Side> => ({
+    who,
+    server: stack.adopt(await starting, (server) => server.stop()),
+  });
   const { baseline } = context.everyday;
-  if (baseline !== undefined) context.buildPackages();
-  const ofBaseline = (folder: string): Kind[] => [
-    { who: OURS, start: () => startOurs(shippedFile("server", "cli.cjs")) },
-    { who: "baseline", start: () => startOurs(join(folder, "packages/server/dist/cli.cjs")) },
-  ];
-  for (const kind of baseline === undefined ? kinds : ofBaseline(baseline)) {
-    if (kind.who === REAL && missing !== undefined) continue;
-    settleDisk();
-    const server = await kind.start(context);
-    try {
-      figures.push(...(await writers(kind.who, server, context)), ...(await backlog(kind.who, server, context)));
-    } finally {
-      await server.stop();
-    }
+  context.buildPackages();
+  const ours = await started(OURS, startOurs(shippedFile("server", "cli.cjs")));
+  if (baseline !== undefined) {
+    return [ours, await started("baseline", startOurs(join(baseline, "packages/server/dist/cli.cjs")))];
   }
-  notes.push(
+  if (!hasReal(context)) return [ours];
+  return [ours, await started(REAL, startTunedReal(["journalSyncData=true", ...ONE_COPY, ...SMALL_CACHES]))];
+}
+
+/** Returns our lead in each row, from the ratios within each round. */
+function leadsByRound(figures: readonly Figure[]): Figure[] {
+  return [...Map.groupBy(figures, ({ what }) => what)].flatMap(([what, row]) => {
+    const ours = row.filter(({ who }) => who === OURS);
+    const theirs = row.filter(({ who }) => who !== OURS);
+    const leads = theirs.map(({ value, more = true }, round) => {
+      const ratio = (ours[round] as Figure).value / value;
+      return more ? ratio : 1 / ratio;
+    });
+    if (leads.length === 0) return [];
+    const limits =
+      theirs[0]?.who === REAL ? { target: theirs[0].more === false ? 1 : 1.25 } : { required: false as const };
+    return { ...LEAD, what, ...summaryOf(leads), ...limits };
+  });
+}
+
+async function run(context: Context): Promise<Findings> {
+  const { quick, progress } = context;
+  const rounds = quick ? 1 : ROUNDS;
+  await using stack = new AsyncDisposableStack();
+  const sides = await startSides(context, stack);
+  for (const { who, server } of sides) {
+    progress(`${who}: warm up`);
+    await measured("writers.ts", server.serviceUrl, "bench-warm-up", 16, ENTRY_BYTES, quick ? 3 : 10);
+  }
+  const figures: Figure[] = [];
+  const inTurns = async (what: string, measure: (side: Side, round: number) => Promise<Figure[]>): Promise<void> => {
+    for (let round = 0; round < rounds; round++) {
+      for (const side of orderOf(sides, round)) {
+        progress(`${side.who}: ${what}, round ${round + 1} of ${rounds}`);
+        settleDisk();
+        figures.push(...(await measure(side, round)));
+      }
+    }
+  };
+  for (const count of WRITERS) await inTurns(`${count} writers`, (side, round) => writers(side, count, round, context));
+  await inTurns("backlog", (side, round) => backlog(side, round, context));
+  const notes = [
     "One bookie, E/Qw/Qa 1/1/1, synced journals. Each writer waits for its receipt. Small caches, so that the backlog is read from files.",
-  );
-  return { figures, notes };
+    `The servers take turns in ${rounds} rounds. A lead is the median of the ratios within each round.`,
+  ];
+  return { figures: [...mediansOf(figures), ...leadsByRound(figures)], notes };
 }
 
 /** Measures durable messages from client to disk, with one and with many writers. */
-export const durableLog: Suite = { name: "durable-log", title: "The durable log", run };
+export const durableLog: Suite = { name: "durable-log", title: "The durable log", needsNoBundles: true, run };

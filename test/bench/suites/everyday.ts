@@ -8,7 +8,7 @@ import { figuresOf } from "../everyday/report.ts";
 import { countOf, ROWS, type RowName } from "../everyday/rows.ts";
 import { withStages } from "../everyday/stages.ts";
 import { type Findings, OURS } from "../figures.ts";
-import { type BenchServer, realMissing, startReal } from "../servers.ts";
+import { type BenchServer, hasReal, startReal } from "../servers.ts";
 
 const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 } };
 const REAL_PLAN: Plan = { messages: 40_000, rounds: 9, warmUp: { rounds: 3, ms: 0, untilLevel: true } };
@@ -47,7 +47,7 @@ async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Con
 async function onOurServer(context: Context): Promise<Findings> {
   const names = chosen(Object.keys(ROWS) as (keyof typeof ROWS)[], context);
   const remarks: string[] = [];
-  const tools = await prepareTools(names, remarks);
+  const tools = await prepareTools(names, context, remarks);
   return withStages(context, startInstalled, async (stages) => {
     const { figures, notes } = await findingsOf(entrantsOf(names, stages, tools), PLAN, context);
     for (const { side, installation, server } of stages) {
@@ -77,11 +77,9 @@ const COMPRESSION =
   "Our client and Java compress no entry below 1 KiB, and almost every entry has one smaller order. Go has no such threshold, so it runs without compression.";
 
 async function onRealBroker(context: Context): Promise<Findings> {
-  const missing = realMissing();
-  if (missing !== undefined) return { figures: [], notes: [`skipped: ${missing}`] };
+  if (!hasReal(context)) return { figures: [], notes: [] };
   const names = chosen([...REAL_ROWS, ...TRANSACTION_ROWS], context);
-  const remarks: string[] = [];
-  const tools = await prepareTools(names, remarks);
+  const tools = await prepareTools(names, context);
   const all: Findings[] = [];
   for (const rows of [REAL_ROWS, TRANSACTION_ROWS]) {
     const wanted = rows.filter((name) => names.includes(name));
@@ -97,7 +95,7 @@ async function onRealBroker(context: Context): Promise<Findings> {
     );
   }
   const notes = new Set(all.flatMap((findings) => findings.notes));
-  return { figures: all.flatMap(({ figures }) => figures), notes: [...notes, VALIDATION, COMPRESSION, ...remarks] };
+  return { figures: all.flatMap(({ figures }) => figures), notes: [...notes, VALIDATION, COMPRESSION] };
 }
 
 export const everyday: Suite = {

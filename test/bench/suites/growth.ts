@@ -1,11 +1,8 @@
-import { writeFileSync } from "node:fs";
 import type { Context, Suite } from "../context.ts";
-import { curvesOf, type Panel } from "../curves.ts";
-import { type Figure, type Findings, OURS } from "../figures.ts";
+import { type Figure, type Findings, leadsOf, OURS } from "../figures.ts";
 import { output } from "../program.ts";
-import { type BenchServer, flagsOf, realMissing, startOurs, startReal } from "../servers.ts";
+import { type BenchServer, flagsOf, hasReal, REAL, startOurs, startReal } from "../servers.ts";
 
-const REAL = "Apache Pulsar";
 /** The cost of a message may grow by a fifth. */
 const GROWTH_MAX = 1.2;
 
@@ -18,16 +15,16 @@ interface Growing {
   readonly bursts: Readonly<Record<string, number>>;
 }
 
-const GROWING: readonly Growing[] = [
-  {
-    what: "topics",
-    sizes: [1, 100, 1000, 10_000],
-    bursts: {
-      "topics, 1 message each in turn": 1,
-      "topics, 100 messages each in turn": 100,
-      "topics, all but one idle": Number.POSITIVE_INFINITY,
-    },
+const TOPICS: Growing = {
+  what: "topics",
+  sizes: [1, 100, 1000, 10_000],
+  bursts: {
+    "topics, 1 message each in turn": 1,
+    "topics, 100 messages each in turn": 100,
+    "topics, all but one idle": Number.POSITIVE_INFINITY,
   },
+};
+const OTHERS: readonly Growing[] = [
   { what: "subscriptions", sizes: [1, 10, 100, 1000], bursts: { subscriptions: 1 } },
   { what: "consumers", sizes: [1, 10, 100, 1000], bursts: { consumers: 1 } },
   { what: "backlog", sizes: [0, 100_000, 1_000_000, 10_000_000], bursts: { backlog: 1 } },
@@ -69,7 +66,8 @@ async function measure(who: string, server: BenchServer, growing: Growing, conte
   const results: { size: number; costs: number[] }[] = [];
   for (const size of quick ? sizes.slice(0, QUICK_SIZES) : sizes) results.push({ size, costs: await costsAt(size) });
   return Object.keys(bursts).flatMap((curve, i) => {
-    const figure = { who, unit: "s/M msg", more: false, target: Number(results[0]?.costs[i]) * GROWTH_MAX };
+    const target = Number(results[0]?.costs[i]) * GROWTH_MAX;
+    const figure = { who, unit: "s/M msg", more: false, ...(who === OURS && { target }) };
     return results.map(({ size, costs }) => ({ ...figure, what: nameOf(curve, size), value: Number(costs[i]) }));
   });
 }
@@ -104,45 +102,19 @@ async function measurePiles({ bundles, quick, progress }: Context): Promise<Figu
 
 const nameOf = (what: string, size: number): string => `${what}: ${size.toLocaleString("en")}`;
 
-const COLORS: Readonly<Record<string, string>> = { [OURS]: "#3b82f6", [REAL]: "#f59e0b" };
-
-/** Returns the figures as a panel for each of the growing things. */
-function panelsOf(figures: readonly Figure[]): Panel[] {
-  const all = GROWING.flatMap(({ sizes, bursts }) => Object.keys(bursts).map((what) => ({ what, sizes })));
-  return all.map(({ what, sizes }) => {
-    const measured = sizes.filter((size) => figures.some((figure) => figure.what === nameOf(what, size)));
-    const curves = [...new Set(figures.map(({ who }) => who))].map((who) => {
-      const costAt = (size: number): number =>
-        figures.find((figure) => figure.who === who && figure.what === nameOf(what, size))?.value ?? 0;
-      return { name: who, color: COLORS[who] ?? "#808080", values: measured.map(costAt) };
-    });
-    return { title: `${what} (µs per message)`, sizes: measured, curves };
-  });
-}
-
 async function run(context: Context): Promise<Findings> {
   const figures: Figure[] = [];
-  const missing = realMissing();
-  const starts: [who: string, start: () => Promise<BenchServer>][] = [
-    [OURS, () => startOurs(context.bundles.cli, ["--memory", "4000", ...flagsOf(NO_LIMITS)])],
-    [REAL, () => startReal(NO_LIMITS)],
-  ];
-  for (const [who, start] of missing === undefined ? starts : starts.slice(0, 1)) {
-    for (const growing of GROWING) {
-      // Start a new server, so that the topics of one curve do not affect the next one.
-      const server = await start();
-      try {
-        figures.push(...(await measure(who, server, growing, context)));
-      } finally {
-        await server.stop();
-      }
-    }
+  const measureOn = async (who: string, server: BenchServer, growing: Growing): Promise<void> => {
+    figures.push(...(await measure(who, server, growing, context).finally(server.stop)));
+  };
+  // Each gets a new server, so that its topics do not affect the next one.
+  for (const growing of [TOPICS, ...OTHERS]) {
+    await measureOn(OURS, await startOurs(context.bundles.cli, ["--memory", "4000", ...flagsOf(NO_LIMITS)]), growing);
   }
-  if (context.graphFile !== undefined) {
-    writeFileSync(context.graphFile, curvesOf("CPU time for each message as a cluster grows", panelsOf(figures)));
-  }
+  if (hasReal(context)) await measureOn(REAL, await startReal(NO_LIMITS), TOPICS);
+  figures.push(...leadsOf(figures, /in turn: 10,000$/, 2).map((lead) => ({ ...lead, required: 2 })));
   const notes = ["The server's CPU time to store, deliver and acknowledge a message of 100 bytes without batches."];
-  return { figures, notes: missing === undefined ? notes : [...notes, `${REAL} skipped: ${missing}`] };
+  return { figures, notes };
 }
 
 /** Measures how the cost of a message changes as the cluster grows. */

@@ -4,7 +4,7 @@ import { root } from "../../support/bundle.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, OURS } from "../figures.ts";
 import { FROM_SOURCES, output, residentMb } from "../program.ts";
-import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
+import { type BenchServer, hasReal, REAL, startOurs, startReal } from "../servers.ts";
 import { startShipped } from "../shipped.ts";
 
 const IDLE_MB = 100;
@@ -48,7 +48,8 @@ async function idleMb(start: () => Promise<BenchServer>): Promise<number> {
   }
 }
 
-async function run({ progress, buildPackages }: Context): Promise<Findings> {
+async function run(context: Context): Promise<Findings> {
+  const { progress, buildPackages } = context;
   progress("idle servers");
   const what = "resident memory, idle";
   buildPackages();
@@ -83,10 +84,9 @@ async function run({ progress, buildPackages }: Context): Promise<Findings> {
     more: false,
     target: RESETS_MB,
   });
-  const missing = realMissing();
-  if (missing !== undefined) return { figures, notes: [`Apache Pulsar skipped: ${missing}`] };
+  if (!hasReal(context)) return { figures, notes: [] };
   const real = await idleMb(startReal);
-  figures.push({ what, who: "Apache Pulsar", value: real, unit: "MB", more: false });
+  figures.push({ what, who: REAL, value: real, unit: "MB", more: false });
   figures.push({
     what: "real broker over ours",
     who: OURS,

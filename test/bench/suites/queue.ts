@@ -104,7 +104,10 @@ export const queue: Suite = {
   title: "Empty jobs beside BullMQ",
   async run(context): Promise<Findings> {
     const peer = await installPeers().catch((error: Error) => error);
-    if (peer instanceof Error) return { figures: [], notes: [`BullMQ or Redis cannot be installed: ${peer.message}`] };
+    if (peer instanceof Error) {
+      context.skip("BullMQ", peer.message);
+      return { figures: [], notes: [] };
+    }
     const figures = [...(await compare(context, true)), ...(await compare(context, false))];
     return { figures, notes: [`The peer is ${peer}. A ratio is ours divided by its value in the same round.`] };
   },

@@ -1,14 +1,15 @@
 import { type Context, SIZES, type Suite } from "../context.ts";
 import { diskBytesPerSecond, settleDisk } from "../disk.ts";
-import { type Figure, type Findings, median, OURS } from "../figures.ts";
+import { type Figure, type Findings, leadsOf, OURS } from "../figures.ts";
 import { cpuSeconds, residentMb } from "../program.ts";
-import { hasPulsarPerf, type Latencies, perfConsume, perfLatency, perfProduce } from "../pulsar-perf.ts";
+import { type Latencies, perfConsume, perfLatency, perfProduce } from "../pulsar-perf.ts";
 import { mediansOf, orderOf } from "../rounds.ts";
 import {
   type BenchServer,
   deleteTopic,
   flagsOf,
-  realMissing,
+  hasReal,
+  REAL,
   STORAGE_SIZES,
   startDurable,
   startOurs,
@@ -22,8 +23,6 @@ interface Kind {
   runsOnce?: true;
   start(context: Context): Promise<BenchServer>;
 }
-
-const REAL = "Apache Pulsar";
 
 const inMemory: readonly Kind[] = [
   { who: OURS, start: ({ bundles }) => startOurs(bundles.cli, ["--bookies", "1"]) },
@@ -51,6 +50,7 @@ const STEADY_RATE = `${STEADY.perSecond.toLocaleString("en")} msg/s`;
 const CONSUMED_MAX = { messages: 10_000_000, bytes: 3e9 };
 /** A single round can be 30 % off. */
 const ROUNDS = 3;
+const RATES = /^(produced|consumed)/;
 
 /** Produces at full speed and then consumes the messages. Deletes the topic afterwards. */
 async function measureSize(
@@ -108,14 +108,11 @@ async function measureAll(
   measure: typeof measureInMemory,
   rounds: number = context.quick ? 1 : ROUNDS,
 ): Promise<Findings> {
-  if (!hasPulsarPerf) return { figures: [], notes: ["skipped: pulsar-perf was not found; set REAL_PULSAR_HOME"] };
-  const missing = realMissing();
-  const notes = missing === undefined ? [] : [`${REAL} skipped: ${missing}`];
+  if (!hasReal(context)) return { figures: [], notes: [] };
   const figures: Figure[] = [];
   const compared = kinds.filter(({ runsOnce }) => !runsOnce);
   const turns = Array.from({ length: rounds }, (_, round) => (round === 0 ? kinds : orderOf(compared, round)));
   for (const kind of turns.flat()) {
-    if (kind.who === REAL && missing !== undefined) continue;
     settleDisk();
     const server = await kind.start(context);
     try {
@@ -124,13 +121,16 @@ async function measureAll(
       await server.stop();
     }
   }
-  notes.push("Java's pulsar-perf uses most of the CPU. E/Qw/Qa is 1/1/1 unless the column says otherwise.");
+  const notes = ["Java's pulsar-perf uses most of the CPU. E/Qw/Qa is 1/1/1 unless the column says otherwise."];
   if (rounds > 1) notes.push(`A figure with a range is the median of ${rounds} rounds. The others are from one round.`);
   return { figures: mediansOf(figures), notes };
 }
 
 async function runInMemory(context: Context): Promise<Findings> {
   const { figures, notes } = await measureAll(inMemory, context, measureInMemory);
+  const small = figures.find(({ what, who }) => what === "produced, 100 B" && who === `${OURS} 3/3/2`);
+  if (small !== undefined) Object.assign(small, { target: 1_200_000, required: false });
+  figures.push(...leadsOf(figures, RATES, 1.5), ...leadsOf(figures, /^p99/, 1));
   return { figures, notes: [...notes, "Ours stores messages in memory, and the real broker writes without fsync."] };
 }
 
@@ -142,7 +142,10 @@ async function runOnDisk(context: Context): Promise<Findings> {
   if (figures.length === 0) return { figures, notes };
   // A bookie writes each message twice: to its journal and to an entry log.
   const value = (await diskBytesPerSecond(context.quick ? 3 : 10)) / (2 * size.bytes);
-  figures.push({ what: `produced, ${size.text}`, who: "bare disk", value, unit: "msg/s" });
+  figures.push(
+    { what: `produced, ${size.text}`, who: "bare disk", value, unit: "msg/s" },
+    ...leadsOf(figures, RATES, 1.25),
+  );
   return { figures, notes: [...notes, "Both sync their journal before they acknowledge."] };
 }
 
@@ -156,23 +159,21 @@ async function measureLatencies(who: string, server: BenchServer, { quick, progr
   await perfProduce(earlier, { bytes: 1024, seconds: 12 });
   await deleteTopic(server, earlier.topic);
   const figures: Figure[] = [];
-  const medians: number[] = [];
   for (let run = 1; run <= (quick ? 2 : 5); run++) {
     const { p50Ms, p99Ms, maxMs } = await latencyOf(server, durableSeconds(quick));
     progress(`${who}: run ${run}: ${p99Ms} ms`);
-    figures.push({ what: `p99, run ${run}`, who, value: p99Ms, unit: "ms", more: false });
     // A single pause does not show in the p99 unless it takes a hundredth of the run.
-    figures.push({ what: `maximum, run ${run}`, who, value: maxMs, unit: "ms", more: false });
-    medians.push(p50Ms);
+    const values = Object.entries({ p50: p50Ms, p99: p99Ms, maximum: maxMs });
+    figures.push(...values.map(([what, value]) => ({ what, who, value, unit: "ms", more: false })));
   }
-  return [...figures, { what: "p50, median of the runs", who, value: median(medians), unit: "ms", more: false }];
+  return figures;
 }
 
 /** Runs each server alone, because an idle one would write its cache during the measurement of another. */
 async function runLatencies(context: Context): Promise<Findings> {
   const { figures, notes } = await measureAll(onDisk, context, measureLatencies, 1);
   const method = `${STEADY_RATE} of 1 KiB. The last ${durableSeconds(context.quick)} seconds of each run count.`;
-  return { figures, notes: [...notes, method] };
+  return { figures: [...figures, ...leadsOf(figures, /^p99/, 1)], notes: [...notes, method] };
 }
 
 export const servers: Suite = { name: "servers", title: "Servers under pulsar-perf", run: runInMemory };

@@ -1,6 +1,5 @@
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
-import nodeModule from "node:module";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
@@ -10,7 +9,7 @@ import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { importTime } from "../import-time.ts";
 import { output, serve } from "../program.ts";
-import { type BenchServer, realMissing, startOurs, startReal } from "../servers.ts";
+import { type BenchServer, hasReal, REAL, startOurs, startReal } from "../servers.ts";
 import { shippedFile, startShipped } from "../shipped.ts";
 
 const WARM_MS = 50;
@@ -104,7 +103,8 @@ async function standaloneMs(rounds: number): Promise<number> {
   }
 }
 
-async function run({ quick, bundles, progress, buildPackages }: Context): Promise<Findings> {
+async function run(context: Context): Promise<Findings> {
+  const { quick, bundles, progress, buildPackages } = context;
   const figures: Figure[] = [];
   const notes: string[] = [
     `The bundled command line has ${Math.round(bundles.cliBytes / 1000)} kB.`,
@@ -141,26 +141,21 @@ async function run({ quick, bundles, progress, buildPackages }: Context): Promis
   progress("bin/pulsar standalone");
   const standalone = await standaloneMs(quick ? 3 : 9);
   add("exec to ready", `${OURS} bin/pulsar standalone`, standalone);
-  const missing = realMissing();
   let real: Start | undefined;
-  if (missing === undefined) {
+  if (hasReal(context)) {
     progress("real broker");
     real = await timed(startReal, quick ? 1 : 5);
-    add("exec to ready", "Apache Pulsar", real.readyMs);
-  } else notes.push(`Apache Pulsar skipped: ${missing}`);
+    add("exec to ready", REAL, real.readyMs);
+  }
   add("exec to first acknowledged message", OURS, later.firstMs);
   add("exec to first acknowledged message", `${OURS} first start`, first.firstMs);
   add("exec to first acknowledged message", `${OURS} sources`, sources.firstMs);
   if (real !== undefined) {
-    add("exec to first acknowledged message", "Apache Pulsar", real.firstMs);
+    add("exec to first acknowledged message", REAL, real.firstMs);
     const addLead = (what: string, value: number, target: number): void => {
       figures.push({ what, who: OURS, value, unit: "×", target, isAgainstJvm: true });
     };
-    addLead(
-      "real broker over ours",
-      real.firstMs / later.firstMs,
-      "enableCompileCache" in nodeModule ? CACHED_RATIO : RATIO,
-    );
+    addLead("real broker over ours", real.firstMs / later.firstMs, CACHED_RATIO);
     addLead("real broker over our first start", real.firstMs / first.firstMs, RATIO);
     addLead("real broker over bin/pulsar standalone, until ready", real.readyMs / standalone, STANDALONE_RATIO);
   }

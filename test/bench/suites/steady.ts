@@ -185,9 +185,7 @@ export const steady: Suite = {
   title: "A service at its start and at ordinary rates",
   needsNoBundles: true,
   async run(context) {
-    const remarks: string[] = [];
-    const tools = await prepareTools(["official"], remarks);
-    const { figures, notes } = await withStages(context, startInstalled, (all) => measureRows(all, tools, context));
-    return { figures, notes: [...notes, ...remarks] };
+    const tools = await prepareTools(["official"], context);
+    return withStages(context, startInstalled, (all) => measureRows(all, tools, context));
   },
 };

@@ -11,6 +11,7 @@ async function run({ quick, progress, buildPackages, everyday }: Context): Promi
   buildPackages();
   using installation = await install(root);
   const program = await addProgram(installation.folder, "tenfold/measure-row.ts");
+  await addProgram(installation.folder, "tenfold/serve.ts");
   const figures: Figure[] = [];
   for (const [index, { what, size, ratioMax, growthMax, isOnlyTarget }] of ROWS.entries()) {
     if (everyday.rows?.test(what) === false) continue;
@@ -21,22 +22,19 @@ async function run({ quick, progress, buildPackages, everyday }: Context): Promi
       rounds.push(JSON.parse(lines.at(-1) as string));
     }
     const common = { what: `${what}: ${(10 * size).toLocaleString("en")}`, who: OURS, unit: "×", more: false };
-    const ratios = rounds.map(([, large]) => large.featureMs / large.baselineMs);
-    const growths = rounds.map(([small, large]) => large.featureMs / small.featureMs);
-    figures.push(
-      {
-        ...common,
-        section: "Beside the baseline",
-        ...summaryOf(ratios),
-        target: ratioMax,
-        ...(isOnlyTarget && { required: false }),
-      },
-      { ...common, section: "Beside a tenth of the input", ...summaryOf(growths), target: growthMax },
-    );
+    const ratios = rounds.map(([, large]) => large.feature / large.baseline);
+    const growths = rounds.map(([small, large]) => large.feature / small.feature);
+    if (ratioMax !== undefined) {
+      const limits = { target: ratioMax, ...(isOnlyTarget && { required: false as const }) };
+      figures.push({ ...common, section: "Beside the baseline", ...summaryOf(ratios), ...limits });
+    }
+    figures.push({ ...common, section: "Beside a tenth of the input", ...summaryOf(growths), target: growthMax });
   }
   return {
     figures,
-    notes: ["The values are ratios of CPU times, with the server and the commands. A growth of 10 is linear."],
+    notes: [
+      "Unless a row names its meter, the values are ratios of the CPU time of all processes. A growth of 10 is linear.",
+    ],
   };
 }
 

@@ -1,41 +1,65 @@
-// Measures one row on its small and its large input, and prints the CPU times as JSON. They include the server and commands.
+// Measures one row on its small and its large input, and prints the costs as JSON.
 // Usage: node --expose-gc measure-row.js INDEX
 import { join } from "node:path";
+import { promiseHooks } from "node:v8";
 import { PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { startCluster } from "@pulsewire/server";
-import { startTestCluster, type TestCluster } from "@pulsewire/server/testing";
-import { output } from "../program.ts";
-import { ROWS, type Row } from "./rows.ts";
+import { output, startDialogue } from "../program.ts";
+import { ROWS } from "./rows.ts";
+import type { Row, Work } from "./scene.ts";
+import type { ServerState } from "./serve.ts";
 
+/** What both sides of a row cost, in the row's meter. */
 export interface Costs {
-  readonly baselineMs: number;
-  readonly featureMs: number;
+  readonly baseline: number;
+  readonly feature: number;
 }
 
 const folder = import.meta.dirname;
 const CLI = join(folder, "node_modules", "@pulsewire", "server", "dist", "cli.cjs");
+const row = ROWS[Number(process.argv[2])] as Row;
 
-async function costsOf(row: Row, size: number): Promise<Costs> {
-  const settings = { defaultRetentionTimeInMinutes: -1, defaultRetentionSizeInMB: -1 };
-  await using cluster = await startCluster({ settings });
-  await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-  const others: TestCluster[] = [];
-  let childrenMs = 0;
+await using server = startDialogue<ServerState>("server", [process.execPath, join(folder, "serve.js")]);
+function ask(line: "start" | "cpu"): Promise<ServerState> {
+  server.say(line);
+  return server.answer();
+}
+
+let childrenMs = 0;
+let promises = 0;
+// Counting slows down every promise, so only the rows that need the count have the hook.
+if (row.meter === "promises") promiseHooks.onInit(() => promises++);
+
+async function readMeter(): Promise<number> {
+  const serverMs = (await ask("cpu")).cpuMs;
+  const { user, system } = process.cpuUsage();
+  const clientMs = (user + system) / 1000;
+  return { all: clientMs + serverMs + childrenMs, client: clientMs, server: serverMs, promises }[row.meter ?? "all"];
+}
+
+async function costOf(work: Work): Promise<number> {
+  gc?.();
+  const before = await readMeter();
+  await work();
+  return (await readMeter()) - before;
+}
+
+async function costsOf(size: number): Promise<Costs> {
+  const { serviceUrl, adminUrl } = await ask("start");
+  await using stack = new AsyncDisposableStack();
   const node = async (...args: string[]): Promise<void> => {
-    const env = {
-      PULSEWIRE_URL: cluster.serviceUrl,
-      PULSEWIRE_ADMIN_URL: cluster.adminUrl,
-      PULSEWIRE_CONFIG_DIR: folder,
-    };
+    const env = { PULSEWIRE_URL: serviceUrl, PULSEWIRE_ADMIN_URL: adminUrl, PULSEWIRE_CONFIG_DIR: folder };
     const { cpuSeconds } = await output(["env", "-C", folder, process.execPath, ...args], env);
     childrenMs += 1000 * cpuSeconds;
   };
   const { baseline, feature } = await row.prepare(
     {
-      client,
-      admin: new PulsarAdmin({ serviceUrl: cluster.adminUrl }),
+      serviceUrl,
+      client: stack.use(new PulsarClient({ serviceUrl })),
+      admin: new PulsarAdmin({ serviceUrl: adminUrl }),
       folder,
+      stack,
+      node,
       command: (...args) => node(CLI, ...args),
       program: (body) =>
         node(
@@ -48,28 +72,12 @@ async function costsOf(row: Row, size: number): Promise<Costs> {
           ${body}
           await client.close();`,
         ),
-      async testCluster() {
-        const other = await startTestCluster({ clock: "virtual", network: "memory" });
-        others.push(other);
-        return other;
-      },
     },
     size,
   );
-  const cpuMs = async (work: () => Promise<unknown>): Promise<number> => {
-    gc?.();
-    childrenMs = 0;
-    const before = process.cpuUsage();
-    await work();
-    const { user, system } = process.cpuUsage(before);
-    return (user + system) / 1000 + childrenMs;
-  };
-  const costs = { baselineMs: await cpuMs(baseline), featureMs: await cpuMs(feature) };
-  for (const other of others) await other.close();
-  return costs;
+  return { baseline: baseline ? await costOf(baseline) : 0, feature: await costOf(feature) };
 }
 
-const row = ROWS[Number(process.argv[2])] as Row;
-// The first run only warms up.
-await costsOf(row, row.size);
-console.log(JSON.stringify([await costsOf(row, row.size), await costsOf(row, 10 * row.size)]));
+// The first runs only warm up.
+for (const size of row.needsOptimizedCode ? [10 * row.size, 10 * row.size] : [row.size]) await costsOf(size);
+console.log(JSON.stringify([await costsOf(row.size), await costsOf(10 * row.size)]));

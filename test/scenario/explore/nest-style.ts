@@ -5,7 +5,7 @@ import { defineTopic } from "@pulsewire/client";
 import { type PulsarContext, PulsarModule, ServerPulsar } from "@pulsewire/client/nestjs";
 import { received, type Style } from "./styles.ts";
 
-/** A microservice with one event handler. It is apart from the other styles, because the benchmark cannot bundle Nest. */
+/** A microservice with one event handler. */
 export const NestJS: Style = async ({ clientOptions, onExit }, { topic, ...options }, handle) => {
   class Events {
     onEvent(context: PulsarContext<Uint8Array>): Promise<void> {
