@@ -34,7 +34,7 @@ export { mockUrls } from "./kit/mocked-urls.ts";
 export { nearestName } from "./kit/nearest-name.ts";
 export { pause } from "./kit/pause.ts";
 export { pemText } from "./kit/pem-text.ts";
-export { randomUuid } from "./kit/random-uuid.ts";
+export { randomUuid, randomUuids } from "./kit/random-uuid.ts";
 export { Ring } from "./kit/ring.ts";
 export { sameBytes, sameLongBytes } from "./kit/same-bytes.ts";
 export { Serial } from "./kit/serial.ts";

@@ -140,7 +140,8 @@ function isInherited(value: object, name: string): boolean {
 }
 
 function recall(value: unknown, states: States, recalled: Map<unknown, unknown>): unknown {
-  const state = states.get(value)?.parts;
+  // A lookup would have to hash each string.
+  const state = typeof value === "object" ? states.get(value)?.parts : undefined;
   if (state === undefined) return value;
   if (recalled.has(value)) return recalled.get(value);
   if (!Array.isArray(state)) return isSame(state, value as Uint8Array) ? value : state;

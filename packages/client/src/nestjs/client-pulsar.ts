@@ -6,7 +6,7 @@ import {
   type ReadPacket,
   type WritePacket,
 } from "@nestjs/microservices";
-import { isBytes, randomUuid, TimeLimit, Timeout } from "@pulsewire/runtime";
+import { isBytes, randomUuids, TimeLimit, Timeout } from "@pulsewire/runtime";
 import { lastValueFrom, type Observable } from "rxjs";
 import { AlreadyClosedError, ConnectionError, InvalidConfigurationError, TimeoutError } from "../errors/errors.ts";
 import type { PulsarClient, PulsarError } from "../index.ts";
@@ -22,7 +22,7 @@ import { inputOf } from "../schema/negotiator.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
 import { Topics } from "./patterns.ts";
 import { PulsarRecord } from "./pulsar-record.ts";
-import { isReplyTopic, propertiesOf, type Request, replyPlaceOf } from "./request.ts";
+import { isReplyTopic, type Request, replyPlaceOf, requestProperties } from "./request.ts";
 import { checkCoders, receivedValue } from "./serializers.ts";
 
 /** Options of `ClientPulsar`. */
@@ -70,6 +70,12 @@ interface Pending {
   readonly replies: Map<string, number>;
 }
 
+/** The reader of replies. */
+interface Replies {
+  readonly opening: Promise<Reader<unknown>>;
+  isOpen: boolean;
+}
+
 /**
  * Sends events with `emit` and requests with `send`. An event's Observable has the `MessageId` once the broker has
  * stored it.
@@ -89,7 +95,8 @@ export class ClientPulsar extends ClientProxy {
   /** The latest call of each topic that has yet to reach the client. These promises never reject. */
   readonly #turns = new Map<string, Promise<unknown>>();
   #connecting: Promise<PulsarClient> | undefined;
-  #replies: Promise<Reader<unknown>> | undefined;
+  #replies: Replies | undefined;
+  #correlationIds: Iterator<string, never> | undefined;
   #closing: Promise<void> | undefined;
   /** The limit of what `close` waits for. Each stored event starts it again. */
   #closeLimit: Timeout<undefined> | undefined;
@@ -189,7 +196,7 @@ export class ClientPulsar extends ClientProxy {
 
   /** Connects without delaying a call, whose time limit has started. The call reports a failure of its own. */
   #connectMeanwhile(): void {
-    void Promise.allSettled([this.connect()]);
+    if (this.#connecting === undefined) void Promise.allSettled([this.connect()]);
   }
 
   /**
@@ -223,23 +230,32 @@ export class ClientPulsar extends ClientProxy {
     const { name } = this.#topics.of(packet.pattern);
     const timeoutMs = duration("timeoutMs", recordOf(packet).options.timeoutMs, this.#timeoutMs, 1);
     const expiresAt = Math.ceil(clock.now()) + timeoutMs;
-    const correlationId = randomUuid(random);
+    this.#correlationIds ??= randomUuids(random);
+    const correlationId = this.#correlationIds.next().value;
     const timer = new TimeLimit(clock, timeoutMs, () => {
       callback({ err: new TimeoutError(`the request to ${name} was not answered within ${timeoutMs} ms`) });
     }).start();
     this.#pending.set(correlationId, { callback, replies: new Map() });
+    const request = { correlationId, replyTopic, expiresAt };
+    const fail = (err: unknown): void => callback({ err });
+    const forget = (): void => {
+      timer.cancel();
+      this.#pending.delete(correlationId);
+    };
+    if (this.#replies?.isOpen && this.#turns.size === 0) {
+      Promise.try(() => this.#send(packet, request)).catch(fail);
+      return forget;
+    }
     const data = this.#snapshotOf(packet);
     this.#replies ??= this.#receiveReplies(replyTopic);
     const ready = Promise.withResolvers<unknown>();
     // If the reader cannot open, the request fails and ends its turn.
-    this.#replies.then(ready.resolve, (err: unknown) => callback({ err }));
-    this.#inTurn(packet, ready.promise, () => {
-      const request = { correlationId, replyTopic, expiresAt };
-      return this.#pending.has(correlationId) ? this.#send({ ...packet, data: data() }, request) : undefined;
-    }).catch((err: unknown) => callback({ err }));
+    this.#replies.opening.then(ready.resolve, fail);
+    this.#inTurn(packet, ready.promise, () =>
+      this.#pending.has(correlationId) ? this.#send({ ...packet, data: data() }, request) : undefined,
+    ).catch(fail);
     return () => {
-      timer.cancel();
-      this.#pending.delete(correlationId);
+      forget();
       ready.resolve(undefined);
     };
   }
@@ -284,12 +300,12 @@ export class ClientPulsar extends ClientProxy {
     }
     const id = request && { id: request.correlationId };
     const value: unknown = serializer === undefined ? data : serializer.serialize({ pattern, data, ...id });
-    const properties = { ...metadata, ...fields.properties, ...(request && propertiesOf(request)) };
+    const properties = { ...metadata, ...fields.properties, ...(request && requestProperties(request)) };
     return this.#connection.open().send(this.#topics.of(pattern), value, { ...fields, properties });
   }
 
   /** Starts to receive replies. If that fails or ends, the next request starts again. */
-  #receiveReplies(replyTopic: string): Promise<Reader<unknown>> {
+  #receiveReplies(replyTopic: string): Replies {
     // The broker forgets a reader with its connection, so a crash leaves nothing behind.
     const opening = this.#connection.open().createReader({
       topic: this.#topics.of(replyTopic),
@@ -297,12 +313,14 @@ export class ClientPulsar extends ClientProxy {
       // A request whose reply is missing fails with its own time limit.
       onGap: ({ message }) => this.#pending.size > 0 && new Logger("ClientPulsar").warn(message),
     });
+    const replies: Replies = { opening, isOpen: false };
     const ended = (err: unknown): void => {
-      if (this.#replies !== opening) return;
+      if (this.#replies !== replies) return;
       this.#replies = undefined;
       this.#failPending(err);
     };
     const read = async (reader: Reader<unknown>): Promise<void> => {
+      replies.isOpen = true;
       try {
         for await (const reply of reader) await this.#onReply(reply);
       } finally {
@@ -310,7 +328,7 @@ export class ClientPulsar extends ClientProxy {
       }
     };
     opening.then(read).then(() => ended(closedError()), ended);
-    return opening;
+    return replies;
   }
 
   async #onReply(message: Message<unknown>): Promise<void> {
@@ -348,7 +366,7 @@ export class ClientPulsar extends ClientProxy {
         `closing after ${STALLED_MS} ms without progress; unconfirmed events that may be lost: ${unconfirmed}`,
       );
     }
-    const replies = this.#replies;
+    const replies = this.#replies?.opening;
     this.#replies = undefined;
     this.#connecting = undefined;
     this.#failPending(closedError());

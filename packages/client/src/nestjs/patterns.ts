@@ -4,19 +4,18 @@ import { InvalidConfigurationError } from "../errors/errors.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import { describe, optionalText } from "../options/check-options.ts";
 import { defineTopic, isDefinition, type TopicDefinition } from "../producing/options/topic-definition.ts";
-import { textDecoder } from "../schema/codec-functions.ts";
+import { encoder, textDecoder } from "../schema/codec-functions.ts";
 import type { Schema } from "../schema/schema.ts";
-
-const utf8 = new TextEncoder();
 
 /** JSON without a registered schema. Bytes are sent as they are, so that a serializer can choose another format. */
 function plainJson(write: (value: unknown) => string | undefined): Schema<unknown> {
-  const encode = (value: unknown): Uint8Array | null => {
-    if (value === null || isBytes(value)) return value;
+  const encode = encoder((value: unknown) => {
+    // The encoder passes on all but text, so `null` becomes a message without a value.
+    if (value === null || isBytes(value)) return value as Uint8Array;
     const text = write(value);
     if (text === undefined) throw new TypeError(`JSON cannot hold ${describe(value)}`);
-    return utf8.encode(text);
-  };
+    return text;
+  });
   return { info: undefined, encode, decode: textDecoder(parseValue) };
 }
 

@@ -17,9 +17,12 @@ export interface ReplyPlace {
   readonly replyFrom: string;
 }
 
-/** Returns the properties of a request or a reply. */
-export function propertiesOf(fields: Request | ReplyPlace): Record<string, string> {
-  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, `${value}`]));
+export function requestProperties({ correlationId, replyTopic, expiresAt }: Request): Record<string, string> {
+  return { correlationId, replyTopic, expiresAt: `${expiresAt}` };
+}
+
+export function replyProperties({ correlationId, replyIndex, replyFrom }: ReplyPlace): Record<string, string> {
+  return { correlationId, replyIndex: `${replyIndex}`, replyFrom };
 }
 
 /** Returns `undefined` if no caller waits for a reply. */

@@ -5,6 +5,7 @@ import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
 import { Dispatcher, type DispatcherParts } from "./dispatcher.ts";
 import { requestOf } from "./request.ts";
+import { RequestAttempt } from "./request-attempt.ts";
 import type { Route } from "./routes.ts";
 import type { TransportLog } from "./transport-log.ts";
 
@@ -13,8 +14,8 @@ interface Call {
   /** Resolves when the handler has ended. Never rejects. */
   readonly ended: Promise<unknown>;
   /** Lets the consumer acknowledge a request, while its handler continues. */
-  readonly detach?: () => void;
-  readonly controller?: AbortController;
+  readonly detach: (() => void) | undefined;
+  readonly attempt: RequestAttempt | undefined;
 }
 
 /** The consumer of one route, with its running handlers. */
@@ -45,10 +46,11 @@ export class RouteConsumer {
 
   /** Resolves if the message can be acknowledged. */
   readonly handle = (message: Message<unknown>, attempt: HandlerContext): Promise<void> => {
-    if (this.route.sharesRequests && requestOf(message) !== undefined) return this.#handleDetachable(message, attempt);
-    const handled = this.#dispatcher.handle(message, attempt);
-    this.#track(handled, {});
-    return handled;
+    const request = this.route.handlers[0].isEventHandler ? undefined : requestOf(message);
+    if (request === undefined) return this.#track(this.#dispatcher.handleEvent(message, attempt));
+    const own = new RequestAttempt(attempt);
+    const handled = this.#dispatcher.handleRequest(message, own, request);
+    return this.route.sharesRequests ? this.#trackDetachable(handled, message, own) : this.#track(handled);
   };
 
   /**
@@ -65,25 +67,19 @@ export class RouteConsumer {
 
   /** Aborts the requests that have outlived the consumer, which passes them on. */
   abort(): void {
-    for (const { controller } of this.#calls) controller?.abort(new AlreadyClosedError("the server is closed"));
+    for (const { attempt } of this.#calls) attempt?.abort(new AlreadyClosedError("the server is closed"));
   }
 
-  #handleDetachable(message: Message<unknown>, { attempt, isLastAttempt, signal }: HandlerContext): Promise<void> {
+  #trackDetachable(handled: Promise<void>, message: Message<unknown>, attempt: RequestAttempt): Promise<void> {
     return new Promise((resolve, reject) => {
-      const controller = new AbortController();
-      const abort = (): void => controller.abort(signal.reason);
-      signal.addEventListener("abort", abort);
       let onFailed: (error: unknown) => unknown = reject;
       const detach = (): void => {
-        if (signal.aborted) return;
-        signal.removeEventListener("abort", abort);
+        if (!attempt.detach()) return;
         onFailed = () => this.#passOn(message);
         resolve();
       };
-      const handled = this.#dispatcher
-        .handle(message, { attempt, isLastAttempt, signal: controller.signal })
-        .then(resolve, (error: unknown) => onFailed(error));
-      this.#track(handled, { detach, controller });
+      const ended = handled.then(resolve, (error: unknown) => onFailed(error));
+      void this.#track(ended, detach, attempt);
       if (this.#isLeaving) detach();
     });
   }
@@ -101,9 +97,10 @@ export class RouteConsumer {
     }
   }
 
-  #track(handled: Promise<unknown>, controls: Omit<Call, "ended">): void {
+  #track<T>(handled: Promise<T>, detach?: () => void, attempt?: RequestAttempt): Promise<T> {
     const forget = (): boolean => this.#calls.delete(call);
-    const call: Call = { ended: handled.then(forget, forget), ...controls };
+    const call: Call = { ended: handled.then(forget, forget), detach, attempt };
     this.#calls.add(call);
+    return handled;
   }
 }

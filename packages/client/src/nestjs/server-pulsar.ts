@@ -176,10 +176,9 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
   /** Runs a handler between the hooks that instrumentation can set. */
   #withHooks(context: PulsarContext, work: () => Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
+      const end = (): void => this.onProcessingEndHook?.(this.transportId, context);
       const done = (): Promise<void> =>
-        work()
-          .finally(() => this.onProcessingEndHook?.(this.transportId, context))
-          .then(resolve, reject);
+        (this.onProcessingEndHook === undefined ? work() : work().finally(end)).then(resolve, reject);
       Promise.resolve(this.onProcessingStartHook(this.transportId, context, done)).catch(reject);
     });
   }
