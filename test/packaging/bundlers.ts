@@ -25,8 +25,8 @@ globalThis.produceAndConsume = async (serviceUrl, topic) => {
   const client = new PulsarClient({ serviceUrl });
   const consumer = await client.subscribe({ topic, subscription: "s" });
   const producer = await client.createProducer({ topic, compressionType: "LZ4" });
-  await producer.send("bundled");
-  const text = await firstValueFrom(messages$(consumer).pipe(acknowledging(async (m) => m.text())));
+  await producer.send("bundled".padEnd(2000));
+  const text = await firstValueFrom(messages$(consumer).pipe(acknowledging(async (m) => m.text().trim())));
   await client.close();
   return text;
 };

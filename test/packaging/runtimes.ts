@@ -8,9 +8,9 @@ import { project } from "./kit.ts";
 const USE = `
   const consumer = await client.subscribe({ topic, subscription: "s" });
   const producer = await client.createProducer({ topic, compressionType: "ZLIB" });
-  await producer.send("packed");
+  await producer.send("packed".repeat(200));
   const message = await consumer.receive({ timeoutMs: 10000 });
-  if (message.text() !== "packed") throw new Error(message.text());
+  if (message.text() !== "packed".repeat(200)) throw new Error(message.text());
   await consumer.acknowledge(message);
   await client.close();`;
 

@@ -55,7 +55,9 @@ it("tells the dead letters of other clients from retries and returned letters, a
   const { client, admin, finish } = await start();
   const retried = { ...ORIGIN, RECONSUMETIMES: "1" };
   const batching = await client.createProducer({ topic: "attic", compressionType: "ZLIB" });
-  await Promise.all(["a", "b"].map((data) => batching.send({ data, properties: ORIGIN })));
+  await Promise.all(
+    ["a", "b"].map((data) => batching.send({ data, properties: { ...ORIGIN, padding: "x".repeat(1024) } })),
+  );
   await client.send("old-billing-DLQ", "without properties");
   await client.send("orders", "returned", { properties: ORIGIN });
   await client.send("failed-billing-RETRY", "retry", { properties: retried });

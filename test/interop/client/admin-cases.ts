@@ -322,11 +322,12 @@ export const ADMIN: readonly Case[] = [
         batchingMaxPublishDelayMs: 50,
         compressionType: "LZ4",
       });
-      await sendAll(producer, ["x", "y", "z"], (i) => ({ key: `k${i}` }));
+      const bodies = ["x", "y", "z"].map((letter) => letter.repeat(500));
+      await sendAll(producer, bodies, (i) => ({ key: `k${i}` }));
       const messages = await admin.subscriptions.peek(t, "s");
       equal(
         messages.map((m) => new TextDecoder().decode(m.data)),
-        ["x", "y", "z"],
+        bodies,
         "the batch",
       );
       equal(

@@ -134,7 +134,7 @@ export class Side {
     const producer = await this.#producer(packing);
     this.model.onSending();
     const sending = messages.map(async ({ label, key, sequenceId }) => {
-      const data = `${label}`.padEnd(packing === "chunks" ? CHUNKED_BYTES : 0, " ");
+      const data = `${label}`.padEnd(PADDED_BYTES[packing] ?? 0, " ");
       const id = await producer.send({ data, key, ...(sequenceId === undefined ? {} : { sequenceId }) });
       return { label, key, id };
     });
@@ -288,6 +288,9 @@ export class Side {
     return (this.model.log.find((stored) => stored.label === label) as Stored).id;
   }
 }
+
+/** Makes messages large enough to be split or compressed. */
+const PADDED_BYTES: Partial<Record<Packing, number>> = { chunks: CHUNKED_BYTES, "compressed batch": 1024 };
 
 /** A batch is closed by `flush`, so that both servers get the same entries. */
 const ONE_BATCH = { batchingMaxPublishDelayMs: 60_000, batchingType: "Default" } as const;

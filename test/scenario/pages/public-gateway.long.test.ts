@@ -98,7 +98,7 @@ it("keeps the true origin in the letters of a page and of a service", async () =
   }
   const properties = { REAL_TOPIC: "persistent://public/default/news", ORIGIN_MESSAGE_ID: "forged" };
   const producer = await page.createProducer({ topic: "chat", compressionType: "ZLIB" });
-  await Promise.all(["a", "b"].map((text) => producer.send(text, { properties })));
+  await Promise.all(["a", "b"].map((text) => producer.send(text.repeat(600), { properties })));
   await expect(producer.send("c", { deliverAfterMs: 60_000 })).rejects.toMatchObject({ code: "NotAllowedError" });
   await t.time.advance(5000);
   const origin = { REAL_TOPIC: "persistent://public/default/chat", ORIGIN_MESSAGE_ID: expect.stringMatching(/^\d/) };

@@ -20,7 +20,7 @@ describe.each(["serviceUrl", "webSocketUrl"] as const)("over %s", (url) => {
   it.each<[string, number, Partial<ProducerOptions>]>([
     ["unbatched", 100, { batchingEnabled: false }],
     ["batched", 100, {}],
-    ["compressed", 100, { compressionType: "ZLIB" }],
+    ["compressed", 2000, { compressionType: "ZLIB" }],
     ["chunked", 50_000, { batchingEnabled: false, chunkingEnabled: true }],
   ])("transferring %s messages empties no other message, retry or dead letter", async (name, size, options) => {
     await using client = new PulsarClient({ serviceUrl: t[url] });

@@ -100,6 +100,12 @@ describe("an encrypted message", () => {
     expect(await loop.texts()).toEqual(texts);
   });
 
+  it("is compressed however small it is, unless it is empty", async () => {
+    const { producer, broker } = await start({ compressionType: "ZLIB", batchingEnabled: false });
+    await Promise.all([producer.send(""), producer.send("a")]);
+    expect(broker.sent.map(({ entry }) => Boolean(entry.metadata.compression))).toEqual([false, true]);
+  });
+
   it("can be read with an EC key that is protected by a passphrase", async () => {
     const ec = generateKeyPairSync("ec", { namedCurve: "P-256" });
     const cipher = { cipher: "aes-256-cbc", passphrase: "open sesame" } as const;

@@ -141,8 +141,9 @@ describe("sequence ids", () => {
   it.each(["NONE", "LZ4"] as const)("are stored for each message of a batch, %s", async (compressionType) => {
     const { client, broker, runtime } = await startFixture();
     const producer = await client.createProducer({ topic: "t", compressionType, batchingMaxPublishDelayMs: 5 });
+    const data = "x".repeat(300);
     const sends = [undefined, 10, undefined, 20, 21].map((sequenceId) =>
-      producer.send(sequenceId === undefined ? { data: "x" } : { data: "x", sequenceId }),
+      producer.send(sequenceId === undefined ? { data } : { data, sequenceId }),
     );
     await producer.flush();
     await Promise.all(sends);
@@ -165,8 +166,11 @@ describe("memory reserved by sends", () => {
   ];
 
   describe.each(kinds)("%s", (_how, options) => {
+    const size = options.compressionType === undefined ? 9 : 1024;
+    const textOf = (n: string) => `message ${n}`.padEnd(size);
+
     async function open(): Promise<Fixture & { producer: Producer }> {
-      const fixture = await startFixture({ memoryLimitBytes: 1000 });
+      const fixture = await startFixture({ memoryLimitBytes: 10_000 });
       const { codec } = fixture.runtime;
       if (options.compressionType === "ZLIB") {
         const { compress } = codec;
@@ -182,8 +186,8 @@ describe("memory reserved by sends", () => {
 
     it("is released when they time out", async () => {
       const { producer, client, clock } = await open();
-      const sends = numbers(5).map((n) => outcome(producer.send({ data: `message ${n}`, key: n })));
-      expect(client.pendingBytes).toBe(45);
+      const sends = numbers(5).map((n) => outcome(producer.send({ data: textOf(n), key: n })));
+      expect(client.pendingBytes).toBe(5 * size);
       await clock.advance(2000);
       expect(await Promise.all(sends)).toEqual(Array(5).fill("Timeout"));
       expect(client.pendingBytes).toBe(0);
@@ -196,7 +200,7 @@ describe("memory reserved by sends", () => {
         connection.send({ type: CommandType.SEND_ERROR, body });
         return true;
       });
-      const sends = numbers(5).map((n) => outcome(producer.send({ data: `message ${n}`, key: n })));
+      const sends = numbers(5).map((n) => outcome(producer.send({ data: textOf(n), key: n })));
       await clock.advance(100);
       expect(await Promise.all(sends)).toEqual(Array(5).fill(name));
       expect(client.pendingBytes).toBe(0);
@@ -204,7 +208,7 @@ describe("memory reserved by sends", () => {
 
     it("is released once per message when the producer is closed", async () => {
       const { producer, client, broker, clock } = await open();
-      const sends = numbers(5).map((n) => outcome(producer.send({ data: `message ${n}`, key: n })));
+      const sends = numbers(5).map((n) => outcome(producer.send({ data: textOf(n), key: n })));
       broker.connection.drop();
       await clock.settle();
       await producer.close();
@@ -226,7 +230,7 @@ describe("memory reserved by sends", () => {
     let fail: (error: Error) => void = () => undefined;
     runtime.codec.compress = () => new Promise((_, reject) => (fail = reject));
     const producer = await client.createProducer({ topic: "t", compressionType: "ZLIB", sendTimeoutMs: 100 });
-    const send = outcome(producer.send("x"));
+    const send = outcome(producer.send("x".repeat(2000)));
     await clock.advance(200);
     expect(await send).toBe("Timeout");
     fail(new Error("late"));

@@ -72,14 +72,14 @@ describe("a producer", () => {
 
   it("sends messages in order while the codec is loading", async () => {
     const { broker, producer, runtime, clock } = await start({ compressionType: "ZSTD", batchingEnabled: false });
-    const ids = Promise.all(numbers(5).map((t) => producer.send(t)));
+    const ids = Promise.all(numbers(5).map((t, i) => producer.send(t.repeat(i % 2 ? 1 : 2000))));
     const late = await runtime.codec.compress("ZSTD", new TextEncoder().encode("loaded"));
     await clock.settle();
     const after = producer.send("5");
     await Promise.all([ids, after]);
     expect(late.length).toBeGreaterThan(0);
     expect(broker.sent.map((s) => s.body.sequenceId)).toEqual([0, 1, 2, 3, 4, 5]);
-    expect(broker.sent[0]?.entry.metadata).toMatchObject({ compression: 3, uncompressedSize: 1 });
+    expect(broker.sent[0]?.entry.metadata).toMatchObject({ compression: 3, uncompressedSize: 2000 });
   });
 
   it("rejects a misspelled field and suggests the right one", async () => {
@@ -107,14 +107,19 @@ describe("a producer", () => {
     expect(broker.sent[0]?.entry.metadata.uncompressedSize).toBe(broker.maxMessageSize + 1);
   });
 
-  it("leaves an empty payload uncompressed, which the C++ client would otherwise discard", async () => {
-    const { broker, producer } = await start({ compressionType: "ZLIB", batchingEnabled: false });
-    await Promise.all([producer.send(""), producer.send("a")]);
-    const forms = broker.sent.map(({ entry }) => [Boolean(entry.metadata.compression), entry.payload.length > 0]);
-    expect(forms).toEqual([
-      [false, false],
-      [true, true],
+  it("compresses only entries of at least 1 KiB, and counts a batch as a whole", async () => {
+    const { broker, producer } = await start({ compressionType: "ZLIB" });
+    for (const sizes of [[0], [1023], [1024], [400, 400], [400, 400, 400]]) {
+      await Promise.all([...sizes.map((size) => producer.send("a".repeat(size))), producer.flush()]);
+    }
+    expect(broker.sent.map(({ entry }) => Boolean(entry.metadata.compression))).toEqual([
+      false,
+      false,
+      true,
+      false,
+      true,
     ]);
+    expect(broker.sent.map(({ entry }) => entry.payload.length < 100)).toEqual([true, false, true, false, true]);
   });
 
   it("rejects a message that is too large even after compression", async () => {

@@ -138,9 +138,18 @@ describe("messages", () => {
   it("returns what a topic stores without consuming it", async () => {
     await using t = await startTestCluster({ network: "memory", clock: "virtual" });
     const consumer = await t.client.subscribe({ topic: "orders", subscription: "s" });
-    const producer = await t.client.createProducer({ topic: "orders", compressionType: "LZ4" });
+    const producer = await t.client.createProducer({
+      topic: "orders",
+      compressionType: "LZ4",
+      batchingType: "Default",
+    });
     const sent = ["a", "b", "c"].map((key, i) =>
-      producer.send({ data: `${key}!`, key, properties: { place: "here" }, eventTime: 1000 + i }),
+      producer.send({
+        data: `${key}!`,
+        key,
+        properties: { place: "here", padding: "x".repeat(500) },
+        eventTime: 1000 + i,
+      }),
     );
     await Promise.all(sent);
     await producer.send({ data: "tomorrow", deliverAfterMs: 86_400_000 });

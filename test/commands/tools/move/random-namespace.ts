@@ -156,6 +156,8 @@ export class RandomNamespace {
     });
     const messages = Array.from({ length: 1 + this.#below(60) }, () => ({
       key: `key ${this.#below(25)}`,
+      // Only entries of at least 1 KiB are compressed.
+      properties: { padding: "x".repeat(300) },
       value: table && this.#below(8) === 0 ? "" : `${this.#sent++}`,
     }));
     await Promise.all(messages.map((message) => producer.send(message)));

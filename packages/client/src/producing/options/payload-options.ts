@@ -8,7 +8,7 @@ export type ProducerCryptoFailureAction = "FAIL" | "SEND";
 
 /** Options of producers for compression, chunking and encryption. */
 export interface ProducerPayloadOptions {
-  /** How payloads are compressed. Default `NONE`. */
+  /** How entries are compressed. Unencrypted ones below 1 KiB are sent as they are. Default `NONE`. */
   compressionType?: CompressionName;
   /**
    * Splits messages that are larger than the broker's limit into chunks, which consumers reassemble. Disables batching.
