@@ -47,7 +47,7 @@ export class ErrorReport {
   ) {
     const payload = message ? payloadText(message) : "";
     // A large call is not read to its end.
-    const values = [call ?? [], message ? new MessageValues([message]) : []].flat();
+    const values = [call, message && new MessageValues([message])].filter((some) => some !== undefined);
     this.code = textField(error, "code");
     for (const [value, relation] of errorsIn(error)) {
       const headline = headlineOf(value).slice(0, LENGTH_MAX.read);
@@ -59,10 +59,10 @@ export class ErrorReport {
       const text = logText(name + withJoinedJson(shown), LENGTH_MAX.text);
       this.#parts.push({ relation, text, frames: framesOf(value, relation ? FRAMES_MAX.cause : FRAMES_MAX.own) });
     }
-    this.message = nameOf(error) === "" ? this.headline : this.headline.replace(`${nameOf(error)}: `, "");
-    const code = textField(error, "code");
-    const isCoded = code !== "" && typeof field(error, "retryable") === "boolean";
-    this.type = logText(isCoded ? code : nameOf(error), LENGTH_MAX.name) || undefined;
+    const name = nameOf(error);
+    this.message = name === "" ? this.headline : this.headline.replace(`${name}: `, "");
+    const isCoded = this.code !== "" && typeof field(error, "retryable") === "boolean";
+    this.type = logText(isCoded ? this.code : name, LENGTH_MAX.name) || undefined;
   }
 
   /** The name and the message of the error. */
@@ -143,10 +143,9 @@ function headlineOf(
   message: string = textField(value, "loggedMessage") || textField(value, "message"),
 ): string {
   if (!isObject(value)) return textOf(value);
-  const fields = FIELDS.flatMap((shown) => {
-    const text = textField(value, shown);
-    return message.includes(text) ? [] : [`${shown}: ${text}`];
-  }).join(", ");
+  const fields = FIELDS.filter((shown) => !message.includes(textField(value, shown)))
+    .map((shown) => `${shown}: ${textField(value, shown)}`)
+    .join(", ");
   const title = [name, message].filter(Boolean).join(": ");
   if (title === "" && nameOf(value) !== "") return fields;
   return fields ? `${title || "an object"} (${fields})` : title || shapeOf(value);
@@ -182,11 +181,14 @@ function framesOf(value: unknown, count: number): string[] {
   const from = start < 0 ? 0 : start + `: ${message}`.length;
   // Copy the lines, because a slice would keep a huge message in memory.
   const lines = ` ${stack.slice(from, from + LENGTH_MAX.read)}`.slice(1).split("\n");
-  return lines.flatMap((line) => (FRAME.test(line) ? [line.trim()] : [])).slice(0, count);
+  return lines
+    .filter((line) => FRAME.test(line))
+    .slice(0, count)
+    .map((line) => line.trim());
 }
 
 function isObject(value: unknown): value is object {
-  return Object(value) === value;
+  return typeof value === "object" ? value !== null : typeof value === "function";
 }
 
 function field(value: unknown, name: string | number): unknown {

@@ -12,6 +12,8 @@ const LENGTH_MIN = { value: 4, start: 24 };
 /** Maximum number of characters to read. */
 const READ_MAX = { value: 4000, payload: 16_384, message: 50_000, call: 1_000_000 };
 
+const utf8 = new TextDecoder();
+
 /** A message whose values an error may quote. */
 export interface Quotable {
   readonly data: Uint8Array;
@@ -25,7 +27,7 @@ export const valuesOfCall: WeakMap<Quotable, MessageValues> = new WeakMap();
 
 /** Returns the start of a payload as a text. */
 export function payloadText(message: Quotable): string {
-  return new TextDecoder().decode((message.payload ?? message.data).slice(0, READ_MAX.payload));
+  return utf8.decode((message.payload ?? message.data).subarray(0, READ_MAX.payload));
 }
 
 /** Finds the values of some messages in texts. Reads them once, so that the time for a text depends only on its length. */
@@ -46,11 +48,14 @@ export class MessageValues {
   hide(text: string, strictFrom: number): string {
     let left = READ_MAX.call;
     for (const message of this.#unread.splice(0)) if (left > 0) left -= this.#read(message);
-    const words = [...text.matchAll(WORD)];
+    const words = matchesOf(WORD, text);
     let result = "";
     let copied = 0;
-    for (const [first, { 0: head, index: start }] of words.entries()) {
-      for (const value of this.#byStart.get(head)?.splice(0) ?? []) this.#add(value);
+    for (let first = 0; first < words.length; first++) {
+      const { 0: head, index: start } = words[first] as RegExpExecArray;
+      const unadded = this.#byStart.get(head);
+      if (unadded === undefined) continue;
+      for (const value of unadded.splice(0)) this.#add(value);
       if (start < copied) continue;
       let end = start;
       for (let i = first, node: number | undefined = 0; i < words.length; i++) {
@@ -92,7 +97,7 @@ export class MessageValues {
     };
     try {
       const text = payloadText(message);
-      visit(Array.from(text.matchAll(JSON_TOKEN), ([all, inner, colon]) => !colon && (inner ?? all)));
+      visit(matchesOf(JSON_TOKEN, text).map(({ 0: all, 1: inner, 2: colon }) => !colon && (inner ?? all)));
       if (!/^\s*[[{]/.test(text)) visit(text.split(SEPARATOR));
       visit(message.value);
       // Python escapes all letters outside ASCII.
@@ -112,4 +117,11 @@ export class MessageValues {
     }
     this.#ends.add(node);
   }
+}
+
+/** Returns what `matchAll` would, which is slower because it copies the pattern. */
+function matchesOf(pattern: RegExp, text: string): RegExpExecArray[] {
+  const matches: RegExpExecArray[] = [];
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) matches.push(match);
+  return matches;
 }

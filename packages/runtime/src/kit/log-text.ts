@@ -23,8 +23,12 @@ const CREDENTIALS: readonly RegExp[] = [
   /((?:^|[\s{,(][\w-]{0,30})(?:token|authorization): ?)(?=[a-z]*[\d_-])[\w.~+/=-]{8,}/gi,
 ];
 
+/** Matches a part of whatever `CREDENTIALS` match. Most texts have none, and then need only this one search. */
+const CREDENTIAL_HINT = new RegExp(`://|-----BEGIN|eyJ|basic|bearer|(?:key|sig)=|${ANY_SECRET}`, "i");
+
 /** Returns a text without passwords, tokens and private keys, as far as their form reveals them. */
 export function withoutCredentials(text: string): string {
+  if (!CREDENTIAL_HINT.test(text)) return text;
   return CREDENTIALS.reduce((rest, pattern) => rest.replace(pattern, `$1${HIDDEN}`), text);
 }
 

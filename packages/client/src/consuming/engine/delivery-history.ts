@@ -16,6 +16,8 @@ export class DeliveryHistory {
   #entryId = -1;
   #acknowledged: BoundedMap<true> | undefined;
   readonly #failed = new Map<string, Failed>();
+  /** No failed message is in a later entry, so that most new messages need no lookup. */
+  #lastFailed: ChunkPlace = { ledgerId: -1, entryId: -1 };
 
   get failedCount(): number {
     return this.#failed.size;
@@ -51,6 +53,7 @@ export class DeliveryHistory {
   /** Remembers the failures of a message, so that its next delivery neither resets nor hurries its retries. */
   remember({ place, failures, failure, redeliveries }: Loan): void {
     const { ledgerId, entryId } = place;
+    if (compareEntries(place, this.#lastFailed) > 0) this.#lastFailed = { ledgerId, entryId };
     this.#failed.set(placeKey(place), { ledgerId, entryId, failures, failure, redeliveries });
     if (this.#failed.size <= FAILED_MAX) return;
     // Remove many at once. A `BoundedMap` of this size is slow if `take` deletes a key between any two of its drops.
@@ -58,7 +61,8 @@ export class DeliveryHistory {
   }
 
   get(place: AckPlace): Failed | undefined {
-    return this.#failed.size > 0 ? this.#failed.get(placeKey(place)) : undefined;
+    if (this.#failed.size === 0 || compareEntries(place, this.#lastFailed) > 0) return undefined;
+    return this.#failed.get(placeKey(place));
   }
 
   /** Removes and returns the failures of a message. */
