@@ -64,7 +64,12 @@ const loads: Readonly<Record<string, () => Promise<Load>>> = {
   async backlog() {
     await (await consumerOf(prefix, "away")).close();
     await fill(prefix, size);
-    const consumer = await client.subscribe({ topic: prefix, subscription: "s", type: "Shared" });
+    const consumer = await client.subscribe({
+      topic: prefix,
+      subscription: "s",
+      type: "Shared",
+      initialPosition: "Latest",
+    });
     return { consumers: [consumer], producers: [await producerOf(prefix)] };
   },
   /** Every other message of the subscription stays unacknowledged. */
