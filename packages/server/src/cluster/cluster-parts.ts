@@ -14,6 +14,7 @@ import { ownerOf } from "../broker/ownership/owner-of.ts";
 import { DynamicSettings } from "../broker/resources/dynamic-settings.ts";
 import { upgradePolicies } from "../broker/resources/policy-upgrade.ts";
 import { bootstrapResources, Resources } from "../broker/resources/resources.ts";
+import type { SchemaVersion } from "../broker/schemas/schema-info.ts";
 import type { ListenerPorts } from "../listeners/broker-listeners.ts";
 import { refusalLog } from "../listeners/refusal-log.ts";
 import { ServerLog } from "../log/server-log.ts";
@@ -198,6 +199,7 @@ async function openBase(given: ResolvedOptions, runtime: ServerRuntime): Promise
     clock,
     load: async (topic) => (await ownerOf(directory.all[0], topic, false)).topics.load(topic, "always"),
     partitionsOf: (topic): Promise<number> => resources.partitionedTopics.partitions(topic),
+    schemasOf: (topic): Promise<SchemaVersion[]> => resources.schemas.versions(topic),
     onError: (error) => options.onError?.(error),
   });
   const resources = new Resources(session, clock, options.settings, policyEvents.changed);

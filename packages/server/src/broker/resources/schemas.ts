@@ -60,13 +60,17 @@ export class Schemas {
   /** Adds a schema if the topic does not have it yet. Returns the schema's version. */
   async add(topic: TopicName, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): Promise<number> {
     // Decide before an update, because most clients use a known schema and nothing has to be written.
-    const found = admitSchema(await this.versions(topic), schema, strategy, this.#settings);
+    const before = await this.versions(topic);
+    const found = admitSchema(before, schema, strategy, this.#settings);
     if (found !== undefined) return found;
     let added = -1;
     await this.#json.update(
       pathOf(topic),
       (stored) => {
-        const same = admitSchema(live(stored).map(decodeStored), schema, strategy, this.#settings);
+        const versions = live(stored).map(decodeStored);
+        // The decision holds for the first schema of a topic, unless another client was faster.
+        const isFirst = before.length === 0 && versions.length === 0;
+        const same = isFirst ? undefined : admitSchema(versions, schema, strategy, this.#settings);
         added = same ?? nextVersion(stored);
         return same === undefined ? [...stored, this.#encode(added, schema)] : stored;
       },

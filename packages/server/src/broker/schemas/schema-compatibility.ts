@@ -78,6 +78,7 @@ class Comparison {
   }
 
   withEach(versions: readonly EarlierVersion[], schema: SchemaInfo): Incompatibility[] {
+    if (versions.length === 0) return [];
     const found: Incompatibility[] = [];
     const compare = this.#comparer(schema, 0);
     for (const earlier of versions.toReversed()) {

@@ -1,5 +1,5 @@
 import { type Schema, SchemaType } from "@pulsewire/protocol";
-import { sameBytes } from "@pulsewire/runtime";
+import { sameLongBytes } from "@pulsewire/runtime";
 
 /** A schema. `type` is one of the protocol's `SchemaType`. */
 export interface SchemaInfo {
@@ -41,7 +41,7 @@ export function schemaTypeNamed(name: string): number | undefined {
 
 /** Returns whether two schemas have the same type and bytes. */
 export function isIdentical(a: SchemaInfo, b: SchemaInfo): boolean {
-  return a.type === b.type && sameBytes(a.data, b.data);
+  return a.type === b.type && sameLongBytes(a.data, b.data);
 }
 
 export function schemaInfoOf(schema: Schema): SchemaInfo {

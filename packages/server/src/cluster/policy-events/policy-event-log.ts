@@ -2,6 +2,12 @@ import { isSystemTopic, SchemaType, TopicName } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/runtime";
 import { CHANGE_EVENTS } from "../../broker/policies/system-topics.ts";
 import type { PolicyChange, PolicyListener } from "../../broker/resources/topic-policies.ts";
+import {
+  encodeSchemaVersion,
+  isIdentical,
+  type SchemaVersion,
+  schemaInfoOf,
+} from "../../broker/schemas/schema-info.ts";
 import type { Topic } from "../../broker/topic/topic.ts";
 import { TopicWriter } from "../seed/topic-writer.ts";
 import { POLICY_EVENT_SCHEMA } from "./event-schema.ts";
@@ -24,6 +30,8 @@ export interface PolicyEventLogOptions {
   load(topic: TopicName): Promise<Topic>;
   /** Returns the number of partitions of a topic, or 0. */
   partitionsOf(topic: TopicName): Promise<number>;
+  /** Returns the versions of a topic's schema. */
+  schemasOf(topic: TopicName): Promise<SchemaVersion[]>;
   /** Called when an event could not be written. It is written together with the next one. */
   onError(error: unknown): void;
 }
@@ -70,7 +78,7 @@ export class PolicyEventLog {
       const log = await this.#logOf(change.topic.namespace);
       // Start with all policies that were set before the log existed, for example by an earlier version.
       const earlier = log.stats().storageSize === 0 ? await change.others() : [];
-      const writer = await TopicWriter.attach(log, SCHEMA);
+      const writer = await this.#attach(log);
       for (const one of earlier) if (!waiting.has(one.topic.toString())) await this.#writeOne(writer, one);
       await this.#writeOne(writer, change);
       await writer.close();
@@ -83,6 +91,16 @@ export class PolicyEventLog {
     const { load, partitionsOf } = this.#options;
     const name = TopicName.parse(`persistent://${namespace}/${CHANGE_EVENTS}`);
     return load((await partitionsOf(name)) === 0 ? name : TopicName.parse(name.partition(0)));
+  }
+
+  /** Attaches a writer. Offers the schema only if the log lacks it, because the check of an offer costs more than an event. */
+  async #attach(log: Topic): Promise<TopicWriter> {
+    const schema = schemaInfoOf(SCHEMA);
+    const known = (await this.#options.schemasOf(log.name)).find((version) => isIdentical(version, schema));
+    if (known === undefined) return TopicWriter.attach(log, SCHEMA);
+    const writer = await TopicWriter.attach(log);
+    writer.schemaVersion = encodeSchemaVersion(known.version);
+    return writer;
   }
 
   async #writeOne(writer: TopicWriter, change: PolicyChange): Promise<void> {

@@ -1,9 +1,11 @@
 import { CommandType, parseMetadata, TopicName } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { LimitsFixture, TOPIC } from "../../broker/limits/limits-fixture.ts";
 import type { TopicPolicies } from "../../broker/policies/policies.ts";
 import { newPolicies } from "../../broker/resources/resources.ts";
 import { TopicPoliciesStore } from "../../broker/resources/topic-policies.ts";
+import * as admission from "../../broker/schemas/schema-admission.ts";
+import { decodeSchemaVersion } from "../../broker/schemas/schema-info.ts";
 import { policyEventsOf } from "./policy-event.ts";
 
 const EVENTS = "persistent://public/default/__change_events";
@@ -56,6 +58,24 @@ describe("the topic __change_events", () => {
     expect(await next(fixture)).toEqual({ key: `${TOPIC}`, deleted: false });
     await cluster.admin.deleteTopic(TOPIC, true);
     expect(await next(fixture)).toEqual({ key: `${TOPIC}`, deleted: true });
+  });
+
+  it("checks its schema once, and registers it again after a deletion", async () => {
+    await using fixture = await LimitsFixture.start();
+    const { client, cluster } = fixture;
+    const { schemas, topicPolicies } = cluster.admin.resources;
+    const checks = vi.spyOn(admission, "admitSchema");
+    onTestFinished(() => checks.mockRestore());
+    const change = (name: string) => topicPolicies.update(TopicName.parse(name), () => ({ maxMessageSize: 1 }));
+    for (const name of "abc") await change(name);
+    expect(checks).toHaveBeenCalledTimes(1);
+    await schemas.delete(TopicName.parse(EVENTS));
+    for (const name of "de") await change(name);
+    await client.consumer(EVENTS, 1, { durable: false, subType: 0, startMessageId: { ledgerId: -1, entryId: -1 } });
+    for (const version of [0, 0, 0, 2, 2]) {
+      const { schemaVersion } = parseMetadata((await client.nextWithEntry(CommandType.MESSAGE)).entry);
+      expect(decodeSchemaVersion(schemaVersion as Uint8Array)).toBe(version);
+    }
   });
 
   it("catches up after a change that could not be written", async () => {
