@@ -47,6 +47,7 @@ export const paths = {
   ledgers: (namespace: string): string => `/managed-ledgers/${namespace}/persistent`,
   ledger: (topic: TopicName): string => `/managed-ledgers/${managedLedgerName(topic)}`,
   schema: (topic: TopicName): string => `/schemas/${topic.namespace}/${encodeName(topic.localName)}`,
+  digests: "/pulsewire/digests",
   upgradedPolicies: "/pulsewire/upgraded-policies",
   allTopicPolicies: "/admin/topic-policies",
   topicPoliciesOf: (namespace: string, domain: string): string => `/admin/topic-policies/${namespace}/${domain}`,

@@ -65,6 +65,8 @@ export class Resources {
   readonly clusterMigrations: NamedRecords<ClusterMigration>;
   /** The topics that a seed has created and not yet filled, by their full names. */
   readonly unfinishedSeeds: NamedRecords<true>;
+  /** The digests with which a command recognizes a state that it has checked before. */
+  readonly digests: NamedRecords<string>;
   /** The topics whose deletion has begun and not ended, by their full names. */
   readonly #unfinishedDeletions: NamedRecords<true | "keeps schema">;
   readonly #json: JsonResource<unknown>;
@@ -90,6 +92,7 @@ export class Resources {
     this.isolationPolicies = new NamedRecords(store, paths.isolationPolicies);
     this.clusterMigrations = new NamedRecords(store, paths.clusterMigrations);
     this.unfinishedSeeds = new NamedRecords(store, paths.unfinishedSeeds);
+    this.digests = new NamedRecords(store, paths.digests);
     this.#unfinishedDeletions = new NamedRecords(store, paths.unfinishedDeletions);
   }
 

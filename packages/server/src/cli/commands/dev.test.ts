@@ -2,6 +2,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import * as differences from "@pulsewire/tools/apply/differences";
 import * as modules from "@pulsewire/tools/apply/wanted-modules";
 import { wantedTopics } from "@pulsewire/workbench/definitions/wanted-topics";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -32,6 +33,7 @@ function exporting(orders: unknown) {
       references: [],
       marks: new Map(),
       owningFiles: [module, "shared.ts"],
+      digest: JSON.stringify(orders),
       async [Symbol.asyncDispose]() {
         loads.running -= Number(isRunning);
         isRunning = false;
@@ -70,6 +72,25 @@ it("creates the topics of a module, and says how to update or reset those that i
   rmSync(join(path, "metadata"), { recursive: true });
   expect(await run({ partitions: 1 })).toEqual([1, expect.stringMatching(/pulsewire check.*\n.*--reset\.$/)]);
   expect((await run({ partitions: 1 }, partitionsAre(1), "--reset"))[1]).not.toContain("differ");
+});
+
+it("compares stored topics only after a change, and until they match again", async () => {
+  const { path } = folderWith();
+  const compare = vi.spyOn(differences, "differencesOf");
+  onTestFinished(() => compare.mockRestore());
+  exporting(defineTopic("orders", { setup: { partitions: 3, policies: { messageTTL: 60 } } }));
+  /** Resolves with the number of comparisons so far, and with whether this start has found a difference. */
+  const run = async (messageTTL?: number) => {
+    const [, output] = await runDev(path, ["--topics=topics.ts"], async ({ adminUrl }) => {
+      const { topics } = new PulsarAdmin({ serviceUrl: adminUrl });
+      if (messageTTL !== undefined) await topics.setPolicy("orders", "messageTTL", messageTTL);
+    });
+    return [compare.mock.calls.length, output.includes("Stored topics differ")];
+  };
+  expect(await run(90)).toEqual([0, false]);
+  expect(await run()).toEqual([1, true]);
+  expect(await run(60)).toEqual([2, true]);
+  expect(await run()).toEqual([2, false]);
 });
 
 it("prints dead letters, refused schemas and refused origins, but not a missing acknowledgement", async () => {

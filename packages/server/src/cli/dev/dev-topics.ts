@@ -1,13 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ServerRuntime } from "@pulsewire/runtime";
-import { differencesOf } from "@pulsewire/tools/apply/differences";
 import { type LoadedModules, loadWanted } from "@pulsewire/tools/apply/wanted-modules";
 import { printable } from "@pulsewire/tools/printable";
 import type { RunningCluster } from "../../cluster/running-cluster.ts";
-import * as rules from "../schema-rules.ts";
 import { RESET_ADVICE } from "./dev-foreground.ts";
 import { variablesOf } from "./dev-variables.ts";
 import { applyCommand } from "./refusal-text.ts";
+import { readTopicsMatch } from "./topics-match.ts";
 
 /** The modules of `dev --topics`. Their processes run until this is disposed. */
 export class DevTopics implements AsyncDisposable {
@@ -39,12 +38,23 @@ export class DevTopics implements AsyncDisposable {
     const { adminUrl } = cluster;
     const wanted = await this.load(variablesOf(cluster));
     const stored = await cluster.seedAll(paths, { skipExisting: true }, wanted.topics);
-    if (!wanted.topics.some(({ name }) => stored.includes(name))) return undefined;
+    const match = await readTopicsMatch(cluster.admin, wanted);
+    if (match?.isKnown) return undefined;
+    if (!wanted.topics.some(({ name }) => stored.includes(name))) {
+      // New topics match their definitions, unless a seed file has changed them.
+      if (paths.length === 0 && !match?.endangersLetters) await match?.remember();
+      return undefined;
+    }
+    const { differencesOf } = await import("@pulsewire/tools/apply/differences");
+    const rules = await import("../schema-rules.ts");
     const command = applyCommand(wanted.owningFiles, adminUrl);
     const found = await differencesOf(wanted, adminUrl, this.#runtime, rules);
     if (typeof found === "string") return `Cannot compare the stored topics with their definitions. ${found}`;
     const { changes, conflicts } = found;
-    if (changes.length + conflicts.length === 0) return undefined;
+    if (changes.length + conflicts.length === 0) {
+      await match?.remember();
+      return undefined;
+    }
     const advice =
       conflicts.length === 0
         ? [`To update them, run this in a second terminal: ${command}`]

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { serialize } from "node:v8";
 import type { Clock, Timer } from "@pulsewire/runtime";
 import { definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import { UsageError } from "@pulsewire/workbench/usage-error";
@@ -62,10 +63,12 @@ export class TopicModule implements AsyncDisposable {
   }
 
   /** Returns copies of all definitions. Its topics have the same order as those of `topics`, which you call first. */
-  async copies(): Promise<DefinitionCopies> {
+  async copies(): Promise<DefinitionCopies & { readonly serialized: Uint8Array }> {
     const copied = await this.#ask<Copied>("copy");
     if ("error" in copied) throw this.#failure(copied.error);
-    return withMethods(copied);
+    // The functions that `withMethods` adds cannot be serialized.
+    const serialized = serialize(copied);
+    return { ...withMethods(copied), serialized };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
