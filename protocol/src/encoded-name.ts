@@ -3,6 +3,7 @@
  * in this form, and returns those of cursors in it.
  */
 export function encodeName(name: string): string {
+  if (/^[\w.*-]*$/.test(name)) return name;
   return encodeURIComponent(name)
     .replace(/%20/g, "+")
     .replace(/[!'()~]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`);

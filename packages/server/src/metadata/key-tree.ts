@@ -79,9 +79,11 @@ export class KeyTree {
 
   #find(key: string): TreeNode | undefined {
     let node: TreeNode | undefined = this.#root;
-    for (const name of namesOf(key)) {
-      node = node.children.get(name);
-      if (node === undefined) return undefined;
+    // Splitting the key would cost more than the search, which often ends early.
+    for (let start = 0, end = 0; node !== undefined && start < key.length; start = end + 1) {
+      end = key.indexOf("/", start);
+      if (end < 0) end = key.length;
+      if (end > start) node = node.children.get(key.slice(start, end));
     }
     return node;
   }

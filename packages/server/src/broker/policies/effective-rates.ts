@@ -17,8 +17,8 @@ export interface RatePolicies {
 
 /** Returns the first rate that limits something. Pulsar treats a rate without a positive value as not set. */
 function firstLimit<R extends object>(...rates: readonly (R | undefined)[]): R | undefined {
-  return rates.find((rate) =>
-    Object.entries(rate ?? {}).some(([name, value]) => name.includes("Throttling") && Number(value) > 0),
+  return rates.find(
+    (rate) => rate && Object.entries(rate).some(([name, value]) => name.includes("Throttling") && Number(value) > 0),
   );
 }
 

@@ -1,4 +1,9 @@
-import { MetadataError, type MetadataEvent, type MetadataStore } from "../../metadata/metadata-store.ts";
+import {
+  MetadataError,
+  type MetadataEvent,
+  type MetadataStore,
+  type MetadataValue,
+} from "../../metadata/metadata-store.ts";
 import { ResourceError } from "./resource-error.ts";
 
 const UPDATE_ATTEMPTS_MAX = 20;
@@ -21,10 +26,14 @@ export class JsonResource<T> {
    * `Invalid` if the value is not JSON.
    */
   async get(key: string): Promise<T | undefined> {
-    return (await this.read(key))?.value;
+    try {
+      return decode(key, await this.#store.get(key));
+    } catch (error) {
+      throw resourceErrorOf(error);
+    }
   }
 
-  async exists(key: string): Promise<boolean> {
+  exists(key: string): Promise<boolean> {
     return guard(() => this.#store.exists(key));
   }
 
@@ -86,7 +95,7 @@ export class JsonResource<T> {
   }
 
   /** Returns the names of the child keys, sorted. */
-  async children(key: string): Promise<string[]> {
+  children(key: string): Promise<string[]> {
     return guard(() => this.#store.children(key));
   }
 
@@ -100,12 +109,17 @@ export class JsonResource<T> {
   /** Like `get`, but also returns the version of the value. */
   async read(key: string): Promise<{ value: T; version: number } | undefined> {
     const found = await guard(() => this.#store.get(key));
-    if (found === undefined || found.value.length === 0) return undefined;
-    try {
-      return { value: JSON.parse(decoder.decode(found.value)) as T, version: found.stat.version };
-    } catch (error) {
-      throw new ResourceError("Invalid", `the value of ${key} is not JSON`, { cause: error });
-    }
+    const value = decode<T>(key, found);
+    return found === undefined || value === undefined ? undefined : { value, version: found.stat.version };
+  }
+}
+
+function decode<T>(key: string, found: MetadataValue | undefined): T | undefined {
+  if (found === undefined || found.value.length === 0) return undefined;
+  try {
+    return JSON.parse(decoder.decode(found.value)) as T;
+  } catch (error) {
+    throw new ResourceError("Invalid", `the value of ${key} is not JSON`, { cause: error });
   }
 }
 
@@ -117,8 +131,12 @@ async function guard<R>(work: () => Promise<R>): Promise<R> {
   try {
     return await work();
   } catch (error) {
-    if (!(error instanceof MetadataError)) throw error;
-    const code = error.code === "NotFound" ? "NotFound" : error.code === "BadVersion" ? "Conflict" : "Unavailable";
-    throw new ResourceError(code, error.detail, { cause: error });
+    throw resourceErrorOf(error);
   }
+}
+
+function resourceErrorOf(error: unknown): unknown {
+  if (!(error instanceof MetadataError)) return error;
+  const code = error.code === "NotFound" ? "NotFound" : error.code === "BadVersion" ? "Conflict" : "Unavailable";
+  return new ResourceError(code, error.detail, { cause: error });
 }

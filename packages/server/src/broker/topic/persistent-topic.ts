@@ -116,8 +116,13 @@ export class PersistentTopic implements Topic, FeatureHost {
   }
 
   /** Creates the topic of an open ledger, and restores its subscriptions, features and deduplication state. */
-  static async open(name: TopicName, ledger: ManagedLedger, context: TopicContext): Promise<PersistentTopic> {
-    const [policies, epoch] = await Promise.all([context.policiesOf(name), context.resources.topicEpochs.get(name)]);
+  static async open(
+    name: TopicName,
+    ledger: ManagedLedger,
+    context: TopicContext,
+    policies: EffectivePolicies,
+  ): Promise<PersistentTopic> {
+    const epoch = await context.resources.topicEpochs.get(name);
     const topic = new PersistentTopic(name, ledger, context, policies, epoch);
     try {
       topic.#subscriptions.recover();

@@ -330,7 +330,7 @@ export class Topics {
     const options = { ...ledgerOptionsOf(context.settings, policies), stamps: entryStampsOf(context.settings) };
     const ledger = await openLedger(managedLedgerName(name), options);
     try {
-      return await PersistentTopic.open(name, ledger, context);
+      return await PersistentTopic.open(name, ledger, context, policies);
     } catch (error) {
       await ledger.close();
       throw error;
