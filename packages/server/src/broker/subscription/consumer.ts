@@ -155,7 +155,7 @@ export class DispatchedConsumer implements AttachedConsumer {
       if (isBatchSize(size)) return { position, ackSet, batchSize: size };
       throw new BrokerError(ServerError.NotAllowedError, `A batch cannot have ${size} messages`);
     });
-    if (!cumulative) return transactions.hold(id, held, (...result) => this.#held(...result));
+    if (!cumulative) return transactions.hold(id, held, this.#held.bind(this));
     this.#checkCumulative();
     for (const ack of held) await transactions.holdCumulative(id, ack);
   }

@@ -295,8 +295,9 @@ export class PersistentSubscription implements Subscription, DispatchedSubscript
   }
 
   async commit({ individual, cumulative }: TransactionAcks): Promise<void> {
+    const nowMs = this.context.clock.now();
     for (const { position, ackSet, batchSize } of individual) {
-      const { completed } = this.cursor.acknowledge(position, ackSet, batchSize, "stored");
+      const { completed } = this.cursor.acknowledge(position, ackSet, batchSize, "stored", nowMs);
       this.entries.acknowledged?.(position, ackSet, false);
       this.#dispatcher?.resetRedeliveryCount?.(position);
       if (completed) this.#dispatcher?.acknowledged(position, NO_HASH, 0, true);

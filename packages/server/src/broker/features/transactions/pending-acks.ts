@@ -125,7 +125,8 @@ export class PendingAcks {
     const isFirst = !held.transactions.has(transaction);
     for (const ack of acks) {
       const messages = held.hold(transaction, ack);
-      onHeld(ack.position, messages, held.holdsAll(ack.position, target.cursor.ackSetOf(ack.position)));
+      const isWhole = ack.ackSet === undefined || held.holdsAll(ack.position, target.cursor.ackSetOf(ack.position));
+      onHeld(ack.position, messages, isWhole);
     }
     if (isFirst) this.#joined(id, subscription);
     await this.#write(log, { subscription, transaction, individual: acks.map(storedAck) });
