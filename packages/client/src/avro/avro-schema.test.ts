@@ -28,6 +28,14 @@ describe("an AVRO schema", () => {
     expect({ ...decoded, raw: [...(decoded.raw ?? [])] }).toEqual({ ...VALUE, raw: [1, 2] });
   });
 
+  it.each([2, 200])("neither changes its payload nor shares %i bytes with it", (length) => {
+    const schema = avroSchema<Order>(DEFINITION);
+    const payload = schema.encode({ ...VALUE, raw: new Uint8Array(length).fill(7) }) as Uint8Array;
+    const before = [...payload];
+    schema.decode(payload).raw?.fill(0);
+    expect([...payload]).toEqual(before);
+  });
+
   it("writes Avro's binary format", () => {
     const schema = avroSchema<Order>(DEFINITION);
     const bytes = schema.encode({ id: "x", big: 3n, raw: null, tags: [] });

@@ -1,4 +1,5 @@
 import { avroDecoder, avroEncoder, namesOf, ProgramNotation, typesIn } from "@pulsewire/schemas";
+import { borrowing } from "../kit/text-codec.ts";
 import { checkOptions, oneOf, trueOrFalse } from "../options/check-options.ts";
 import { encoder } from "../schema/codec-functions.ts";
 import { definedType, definitionText } from "../schema/definition.ts";
@@ -49,7 +50,7 @@ export function avroSchema<T>(definition: object | string, options: AvroSchemaOp
       throw new TypeError(`the union of ${namesOf(part)} is ambiguous, so avsc.wrapUnions must allow wrapping it`);
     }
   }
-  const own = { decode: avroDecoder(type, notation) } as SchemaReader<T>;
+  const own = { decode: borrowing(avroDecoder(type, notation)) } as SchemaReader<T>;
   return {
     info: { name: "", type: "AVRO", schema: new TextEncoder().encode(text), properties },
     encode: encoder(avroEncoder(type, notation)),
@@ -58,7 +59,8 @@ export function avroSchema<T>(definition: object | string, options: AvroSchemaOp
       if (writer === undefined || writer.type === "BYTES" || new TextDecoder().decode(writer.schema) === text)
         return own;
       if (writer.type !== "AVRO") throw new TypeError(`the message was written as ${writer.type}, not as AVRO`);
-      return { decode: avroDecoder(type, notation, definedType(writer.schema, avsc.namespace)) } as SchemaReader<T>;
+      const decode = avroDecoder(type, notation, definedType(writer.schema, avsc.namespace));
+      return { decode: borrowing(decode) } as SchemaReader<T>;
     },
   };
 }

@@ -32,9 +32,21 @@ const utf8 = new TextEncoder();
 /** The `decode` functions of this package that parse text. */
 export const textDecoders: WeakMap<object, StoredValue> = new WeakMap();
 
-/** Returns whether a `decode` neither keeps nor changes its bytes, so that it needs no copy of them. */
+const borrowers = new WeakSet<object>();
+
 export function isTextDecoder(decode: object): boolean {
   return textDecoders.has(decode);
+}
+
+/** Marks a `decode` that neither keeps nor changes its bytes, and returns it. */
+export function borrowing<R>(decode: (data: Uint8Array) => R): (data: Uint8Array) => R {
+  borrowers.add(decode);
+  return decode;
+}
+
+/** Returns whether a `decode` needs no copy of its bytes. */
+export function borrowsBytes(decode: object): boolean {
+  return borrowers.has(decode);
 }
 
 /** Returns the list to which an `encode` of this package adds its call, if any. */

@@ -2,6 +2,7 @@
 import { sameBytes } from "@pulsewire/runtime";
 import { rejectingStripped } from "@pulsewire/schemas";
 import {
+  borrowing,
   bytesOf,
   type Codec,
   type EncoderCall,
@@ -18,7 +19,7 @@ const strictUtf8 = new TextDecoder("utf-8", { fatal: true });
 export function textDecoder<R>(parse: (text: string) => R): (data: Uint8Array) => R {
   const decode = (data: Uint8Array): R => parse(strictUtf8.decode(data));
   textDecoders.set(decode, storedValue);
-  return decode;
+  return borrowing(decode);
 }
 
 /** Returns the `encode` of a schema, which writes text as UTF-8. */

@@ -5,7 +5,7 @@ import { type LatestSchema, unlessRetryable } from "../../../context/latest-sche
 import { fetchSchema } from "../../../context/retry.ts";
 import { PulsarError, reasonOf, SchemaError, switchedError, toPulsarError } from "../../../errors/errors.ts";
 import { asOutage, findInCauses, outageOf } from "../../../errors/outage.ts";
-import { isTextDecoder } from "../../../kit/text-codec.ts";
+import { borrowsBytes } from "../../../kit/text-codec.ts";
 import type { Message } from "../../../messages/message.ts";
 import { wholeTopic } from "../../../messages/parse-topic.ts";
 import { abilitiesOf, readerFor } from "../../../schema/negotiator.ts";
@@ -82,7 +82,7 @@ export class ValueReader {
     }
     try {
       const reader = this.#readerOf(message, metadata);
-      if (isTextDecoder(reader.decode)) return reader.decode(shared);
+      if (borrowsBytes(reader.decode)) return reader.decode(shared);
       return reader.decode(message.data, message.keyBytes, message.hasNullValue);
     } catch (error) {
       if (error instanceof SchemaError) throw error;
