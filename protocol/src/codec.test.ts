@@ -26,6 +26,7 @@ import {
   verifyChecksum,
   withoutPartition,
 } from "./index.ts";
+import { writeInt64 } from "./protobuf-runtime.ts";
 import { Reader, Writer } from "./protobufjs.ts";
 
 const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -68,6 +69,13 @@ describe("the hash functions for keys", () => {
 });
 
 describe("64-bit numbers", () => {
+  it("writes the same bytes as protobufjs for each bit of a large number", () => {
+    const bits = Array.from({ length: 52 }, (_, bit) => 2 ** bit);
+    for (const value of bits.flatMap((bit) => [2 ** 32 + bit, 2 ** 53 - 1 - bit, 2 * bit, 2 * bit - 1])) {
+      expect(writeInt64(Writer.create(), value).finish()).toEqual(Writer.create().uint64(value).finish());
+    }
+  });
+
   it.each([0, 1, 127, 128, 2 ** 32 - 1, 2 ** 32, 2 ** 48 + 3, Number.MAX_SAFE_INTEGER, -1, -2, -(2 ** 40)])(
     "keep their value when encoded and decoded: %d",
     (value) => {

@@ -99,9 +99,17 @@ export function writeExact64(w: Writer, value: Int64): Writer {
 /** Writes a signed number of at most 2^63 - 1 as a 64-bit varint. */
 export function writeInt64(w: Writer, value: number): Writer {
   if (value >= 0 && value < TWO_32) return w.uint32(value);
+  if (value >= TWO_32 && value <= Number.MAX_SAFE_INTEGER) return writeLarge(w, value);
   if (value >= TWO_63) return w.uint64(LONG_MAX as never);
   const high = Math.floor(value / TWO_32);
   return w.uint64({ low: (value - high * TWO_32) >>> 0, high: high | 0 } as never);
+}
+
+/** Writes a number such as a time without the objects of `uint64`: its first four groups of seven bits, and then the rest. */
+function writeLarge(w: Writer, value: number): Writer {
+  const low = value >>> 0;
+  const groups = (low & 0x7f) | ((low << 1) & 0x7f00) | ((low << 2) & 0x7f0000) | ((low << 3) & 0x7f000000);
+  return w.fixed32(groups | 0x80808080).uint32(Math.floor(value / 2 ** 28));
 }
 
 /** Adds a value to a repeated field. Most have one or two, and `push` would reserve room for 17. */
