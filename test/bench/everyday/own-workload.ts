@@ -92,8 +92,10 @@ export function ownWorkload<T extends Pick<Order, "id" | "customer">>(
             async (messages, { transaction }) => {
               await Promise.all(
                 messages.map((message) => {
-                  use(message);
-                  return client.send(RESULTS, message.value.id, { transaction });
+                  // Each access to `value` decodes the payload, which Java's program does once.
+                  const { value, properties } = message;
+                  assertUnchanged(values.isWhole(value), properties.type);
+                  return client.send(RESULTS, value.id, { transaction });
                 }),
               );
               left -= messages.length;
