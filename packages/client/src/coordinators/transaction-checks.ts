@@ -6,7 +6,8 @@ import { checkOptions, duration } from "../options/check-options.ts";
 import type { TransactionOptions } from "../transactions/transaction.ts";
 import type { CoordinatedTransaction } from "./coordinated-transaction.ts";
 
-export const isTransaction: (value: unknown) => value is CoordinatedTransaction =
+/** Returns whether a value is a transaction of any copy of this package. */
+export const isCoordinated: (value: unknown) => value is CoordinatedTransaction =
   /* @__PURE__ */ identityTest("CoordinatedTransaction");
 
 /**
@@ -14,7 +15,7 @@ export const isTransaction: (value: unknown) => value is CoordinatedTransaction 
  * message would otherwise be sent outside the transaction.
  */
 export function checkTransaction(value: unknown): CoordinatedTransaction | undefined {
-  if (value === undefined || isTransaction(value)) return value;
+  if (value === undefined || isCoordinated(value)) return value;
   throw new InvalidConfigurationError("transaction must be a transaction created by client.newTransaction");
 }
 

@@ -1,7 +1,7 @@
 import type { AckObserver } from "@pulsewire/runtime";
 import type { FailurePace } from "../../context/failure-pace.ts";
 import type { CoordinatedTransaction } from "../../coordinators/coordinated-transaction.ts";
-import { checkTransaction, isTransaction } from "../../coordinators/transaction-checks.ts";
+import { checkTransaction, isCoordinated } from "../../coordinators/transaction-checks.ts";
 import { AlreadyClosedError, InvalidConfigurationError, PulsarError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
 import type { MessageId } from "../../messages/message-id.ts";
@@ -139,7 +139,7 @@ function isSeveral(target: Target | readonly Target[]): target is readonly Targe
 function transactionOf(call: string, options: AcknowledgeOptions | undefined): CoordinatedTransaction | undefined {
   // A number is the index of `messages.map(consumer.acknowledge.bind(consumer))`.
   if (options === undefined || typeof options === "number") return undefined;
-  if (isTransaction(options)) {
+  if (isCoordinated(options)) {
     throw new InvalidConfigurationError(
       `the second argument of ${call} must be { transaction }, not the transaction itself`,
     );

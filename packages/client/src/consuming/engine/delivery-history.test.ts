@@ -19,6 +19,19 @@ it("remembers acknowledged messages until the broker starts again", () => {
   expect(known()).toEqual([false, false, false]);
 });
 
+it("remembers the latest 10,000 acknowledgements, and forgets one that nothing has asked for yet", () => {
+  const history = new DeliveryHistory();
+  history.onAcknowledged(at(3, 0));
+  expect(history.isAcknowledged(at(3, 0))).toBe(true);
+  for (let i = 0; i <= 20_000; i++) history.onAcknowledged(at(4, i, 1));
+  history.forgetAcknowledgement(at(4, 15_000, 1));
+  const known = [at(3, 0), ...[10_000, 10_001, 15_000, 20_000].map((i) => at(4, i, 1))];
+  expect(known.map((place) => history.isAcknowledged(place))).toEqual([false, false, true, false, true]);
+  history.onAcknowledged(at(5, 0));
+  history.forgetAcknowledged();
+  expect(history.isAcknowledged(at(5, 0))).toBe(false);
+});
+
 it("gives the failures of a message to its next delivery, once", () => {
   const history = new DeliveryHistory();
   const failed = { failures: 2, failure: { dueMs: 9 }, redeliveries: 1 };

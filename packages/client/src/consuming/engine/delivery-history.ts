@@ -15,6 +15,11 @@ export class DeliveryHistory {
   #ledgerId = -1;
   #entryId = -1;
   #acknowledged: BoundedMap<true> | undefined;
+  /**
+   * The ledger, entry and index of each later acknowledgement. Only a redelivery moves them into the map, because a transactional
+   * worker records every message.
+   */
+  #recent: number[] = [];
   readonly #failed = new Map<string, Failed>();
   /** No failed message is in a later entry, so that most new messages need no lookup. */
   #lastFailed: ChunkPlace = { ledgerId: -1, entryId: -1 };
@@ -32,22 +37,34 @@ export class DeliveryHistory {
   }
 
   /** Records an acknowledgement that a redelivery can cross on its way to the broker. */
-  onAcknowledged(place: AckPlace): void {
-    this.#acknowledged ??= new BoundedMap(ACKNOWLEDGED_MAX);
-    this.#acknowledged.set(placeKey(place), true);
+  onAcknowledged({ ledgerId, entryId, batchIndex }: AckPlace): void {
+    const kept = 3 * ACKNOWLEDGED_MAX;
+    if (this.#recent.push(ledgerId, entryId, batchIndex) > 2 * kept) this.#recent = this.#recent.slice(-kept);
   }
 
   forgetAcknowledgement(place: AckPlace): void {
-    this.#acknowledged?.delete(placeKey(place));
+    this.#allAcknowledged()?.delete(placeKey(place));
   }
 
   isAcknowledged(place: AckPlace): boolean {
-    return this.#acknowledged?.get(placeKey(place)) === true;
+    return this.#allAcknowledged()?.get(placeKey(place)) === true;
+  }
+
+  #allAcknowledged(): BoundedMap<true> | undefined {
+    const recent = this.#recent;
+    for (let at = 0; at < recent.length; at += 3) {
+      const [ledgerId = 0, entryId = 0, batchIndex = 0] = recent.slice(at, at + 3);
+      this.#acknowledged ??= new BoundedMap(ACKNOWLEDGED_MAX);
+      this.#acknowledged.set(placeKey({ ledgerId, entryId, batchIndex, batchSize: 0 }), true);
+    }
+    recent.length = 0;
+    return this.#acknowledged;
   }
 
   /** Called before the broker starts again. An administrator may have moved the subscription back. */
   forgetAcknowledged(): void {
     this.#acknowledged = undefined;
+    this.#recent = [];
   }
 
   /** Remembers the failures of a message, so that its next delivery neither resets nor hurries its retries. */
