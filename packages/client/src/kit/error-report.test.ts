@@ -84,6 +84,8 @@ describe("an error report", () => {
     "rejected Bearer hunter2",
     "rejected bearer hunter2",
     "sent x-token: hunter2-abc",
+    "x-token: hunter2-abc",
+    "db_password: hunter2",
     "rejected Basic aHVudGVyhunter2==.",
     'Authorization: Digest username="ada", nc=01, response="hunter2"',
     "Proxy-Authorization: Negotiate hunter2",

@@ -19,8 +19,8 @@ const CREDENTIALS: readonly RegExp[] = [
   /(\b[Bb]earer )(?![A-Z]?[a-z]{1,14}[.!?;)]{0,3}(?:[\s,:]|$))[\w.~+/=-]+/g,
   new RegExp(String.raw`((?:${ANY_SECRET}|[?&](?:key|sig))=)[^\s&;"'\\]+`, "gi"),
   // Before a colon, such a word can also be the end of a topic's name, or of a phrase such as "invalid token: expired".
-  new RegExp(String.raw`((?:^|[\s{,(][\w-]{0,30})${SECRET}: ?)[^\s"',]+`, "gi"),
-  /((?:^|[\s{,(][\w-]{0,30})(?:token|authorization): ?)(?=[a-z]*[\d_-])[\w.~+/=-]{8,}/gi,
+  new RegExp(String.raw`((?:^|[\s{,(])[\w-]{0,30}${SECRET}: ?)[^\s"',]+`, "gi"),
+  /((?:^|[\s{,(])[\w-]{0,30}(?:token|authorization): ?)(?=[a-z]*[\d_-])[\w.~+/=-]{8,}/gi,
 ];
 
 /** Matches a part of whatever `CREDENTIALS` match. Most texts have none, and then need only this one search. */
