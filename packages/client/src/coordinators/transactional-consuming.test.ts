@@ -261,6 +261,20 @@ describe("an acknowledgement in a transaction", () => {
 });
 
 describe("a handler with a transaction", () => {
+  it("commits only after a chain of sends that it has not awaited", async () => {
+    const f = await coordinated();
+    const producer = await f.client.createProducer({ topic: "results", batchingEnabled: false });
+    const sendAll = async (transaction) => {
+      for (const data of "abcdef") await producer.send({ data, transaction });
+    };
+    void f.consumer.run((_, { transaction }) => void sendAll(transaction), { transaction: true });
+    f.broker.deliver({ entryId: 0, texts: ["a"] });
+    while (commits(f) === 0) await f.settle();
+    const { SEND, ACK, END_TXN } = CommandType;
+    const order = f.broker.types.filter((type) => [SEND, ACK, END_TXN].includes(type));
+    expect(order.slice(order.indexOf(SEND))).toEqual([...Array(6).fill(SEND), ACK, END_TXN]);
+  });
+
   it("commits nothing if it rejects its message without throwing", async () => {
     const f = await coordinated({ type: "Shared" });
     void f.consumer.run((message) => f.consumer.negativeAcknowledge(message), { transaction: true });
