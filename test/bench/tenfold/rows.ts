@@ -331,9 +331,14 @@ export const ROWS: readonly Row[] = [
     ratioMax: 1,
     growthMax: 12,
     async prepare(scene, count) {
-      const data = ["--data-dir", mkdtempSync(join(scene.folder, "data-")), "--topics", typedModuleOf(scene, count)];
-      const start = () => scene.command("dev", "--port", "0", "--http-port", "0", ...data, "--", "true");
-      return { baseline: start, feature: start };
+      const flags = ["--port", "0", "--http-port", "0", "--topics", typedModuleOf(scene, count)];
+      const newData = () => mkdtempSync(join(scene.folder, "data-"));
+      const start = (data: string) => scene.command("dev", ...flags, "--data-dir", data, "--", "true");
+      const stored = newData();
+      // The first start creates the topics, and the second compares them.
+      await start(stored);
+      await start(stored);
+      return { baseline: () => start(newData()), feature: () => start(stored) };
     },
   },
   moves("time.advance by a month : by five minutes; moves", 1, 20, 300_000, 30 * 86_400_000, 15),

@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
+import { defineSubscription, defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import * as differences from "@pulsewire/tools/apply/differences";
 import * as modules from "@pulsewire/tools/apply/wanted-modules";
@@ -90,7 +90,17 @@ it("compares stored topics only after a change, and until they match again", asy
   expect(await run(90)).toEqual([0, false]);
   expect(await run()).toEqual([1, true]);
   expect(await run(60)).toEqual([2, true]);
-  expect(await run()).toEqual([2, false]);
+  expect(await run()).toEqual([3, false]);
+  expect(await run()).toEqual([3, false]);
+});
+
+it("reports at every later start that the consumers of a definition cannot connect", async () => {
+  const { path } = folderWith();
+  const topic = defineTopic("orders", { setup: {} });
+  exporting(defineSubscription({ topic, subscription: "billing", type: "Shared", readCompacted: true }));
+  const reports = async () =>
+    (await runDev(path, ["--topics=topics.ts"], async () => undefined))[1].includes("cannot connect");
+  expect([await reports(), await reports(), await reports()]).toEqual([false, true, true]);
 });
 
 it("prints dead letters, refused schemas and refused origins, but not a missing acknowledgement", async () => {

@@ -38,13 +38,9 @@ export class DevTopics implements AsyncDisposable {
     const { adminUrl } = cluster;
     const wanted = await this.load(variablesOf(cluster));
     const stored = await cluster.seedAll(paths, { skipExisting: true }, wanted.topics);
+    if (!wanted.topics.some(({ name }) => stored.includes(name))) return undefined;
     const match = await readTopicsMatch(cluster.admin, wanted);
     if (match?.isKnown) return undefined;
-    if (!wanted.topics.some(({ name }) => stored.includes(name))) {
-      // New topics match their definitions, unless a seed file has changed them.
-      if (paths.length === 0 && !match?.endangersLetters) await match?.remember();
-      return undefined;
-    }
     const { differencesOf } = await import("@pulsewire/tools/apply/differences");
     const rules = await import("../schema-rules.ts");
     const command = applyCommand(wanted.owningFiles, adminUrl);

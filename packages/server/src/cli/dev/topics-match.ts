@@ -2,7 +2,6 @@ import { createHash } from "node:crypto";
 import { TopicName } from "@pulsewire/protocol";
 import type { LoadedModules } from "@pulsewire/tools/apply/wanted-modules";
 import type { AdminContext } from "../../admin/admin-context.ts";
-import { effectivePolicies } from "../../broker/policies/effective-policies.ts";
 import { ResourceError } from "../../broker/resources/resource-error.ts";
 import { VERSION } from "../../version.ts";
 
@@ -16,8 +15,6 @@ const RECORD = "matching-topics";
 export interface TopicsMatch {
   /** Whether the topics have matched before, and nothing has changed since. */
   readonly isKnown: boolean;
-  /** Whether an expiry can apply to retries or dead letters. A comparison can then object even to a new topic. */
-  readonly endangersLetters: boolean;
   /** Stores that the topics match. */
   remember(): Promise<void>;
 }
@@ -29,7 +26,6 @@ export async function readTopicsMatch(admin: AdminContext, wanted: LoadedModules
 
 async function read({ resources, settings }: AdminContext, wanted: LoadedModules): Promise<TopicsMatch | undefined> {
   const hash = createHash("sha256").update(JSON.stringify([VERSION, wanted.digest, settings]));
-  let hasExpiry = false;
   for (const { name, idlePolicies } of wanted.topics) {
     const topic = TopicName.parse(name);
     const namespace = await resources.namespaces.get(topic.namespace);
@@ -40,13 +36,10 @@ async function read({ resources, settings }: AdminContext, wanted: LoadedModules
     const partitions = await resources.partitionedTopics.partitions(topic);
     const schemas = (await resources.schemas.versions(topic)).map((one) => ({ ...one, data: one.data.toBase64() }));
     hash.update(JSON.stringify([name, namespace, own, partitions, schemas]));
-    const { messageTtlSeconds, subscriptionExpirationMinutes } = effectivePolicies(settings, namespace, own);
-    hasExpiry ||= messageTtlSeconds > 0 || subscriptionExpirationMinutes > 0;
   }
   const digest = hash.digest("hex");
   return {
     isKnown: (await resources.digests.get(RECORD)) === digest,
-    endangersLetters: hasExpiry && wanted.topics.some(({ letters, isReturnTopic }) => letters || isReturnTopic),
     remember: () => resources.digests.put(RECORD, digest).catch(leaveToComparison),
   };
 }
