@@ -111,7 +111,8 @@ export class LineEncoder {
     const accepted = { source, kept: info, target };
     if (!(await this.#admits(info, line, accepted)))
       return { source, kept: undefined, target, reason: `The topic does not accept the ${type} schema of the lines` };
-    if (latest === undefined) this.#target = { schema: info, codec: source };
+    // A topic stores no schema for bytes.
+    if (latest === undefined && !/^(BYTES|NONE)$/.test(info.type)) this.#target = { schema: info, codec: source };
     return accepted;
   }
 

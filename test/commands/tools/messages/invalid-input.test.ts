@@ -106,6 +106,16 @@ it.each([
   expect(said).toMatch(/Line 2: .* does not fit the topic's AVRO schema/);
 });
 
+it("takes no line with bytes for the first schema of a topic", async () => {
+  const topic = await topicWith();
+  const lines = [
+    { schema: { type: "BYTES" }, value: "raw" },
+    line(FIRST, 1),
+    { schema: { type: "STRING" }, value: "z" },
+  ];
+  expect(await SENDERS.send(topic, lines)).toMatch(/Line 3: .* does not fit the topic's JSON schema/);
+});
+
 it("says what it has stored and registered if the broker rejects a later message", async () => {
   const topic = await topicWith();
   const lines = linesOf(Array.from({ length: 501 }, (_, n) => line(FIRST, n)));
