@@ -97,9 +97,10 @@ export class TransactionCoordinators {
       try {
         await connection.request(`ending transaction ${id}`, make);
       } catch (error) {
-        const { code, serverError } = toPulsarError(error);
-        // A coordinator forgets a transaction as soon as it has ended.
-        if (action === "ABORT" && earlier > 0 && code === "TransactionNotFound") return;
+        const { code, serverError, message } = toPulsarError(error);
+        // A coordinator forgets a transaction as soon as it has ended. Pulsar also refuses a request that meets the end of an earlier one.
+        const isAborted = code === "TransactionNotFound" || message.includes("it is in ABORTED status");
+        if (action === "ABORT" && earlier > 0 && isAborted) return;
         const isUnanswered = requests > earlier && serverError === undefined;
         // Apache Pulsar can finish the transaction, unload its coordinator, and then answer that the coordinator is missing.
         if (isUnanswered || code === "TransactionCoordinatorNotFound") onDoubt?.();

@@ -1,7 +1,7 @@
 import { CommandType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { FakeBroker } from "../testing/fake-broker.ts";
-import { type Fixture, outcome, startFixture } from "../testing/fixture.ts";
+import { type Fixture, isSettled, outcome, startFixture } from "../testing/fixture.ts";
 import { coordinateTransactions } from "../testing/transaction-fixture.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 
@@ -301,6 +301,18 @@ describe("a coordinator that is slow to add a topic", () => {
     expect([await Promise.all(sends), texts().join("")]).toEqual([Array(5).fill("resolved"), "abcde"]);
   });
 
+  it("holds up a close for only three seconds, and does not count as a stalled broker", async () => {
+    const { producer, transaction, clock, texts } = await startSlow({ sendTimeoutMs: 0 });
+    const failed = outcome(producer.send({ data: "late", transaction }));
+    await clock.advance(20_000);
+    expect(producer.sends.map(({ unconfirmed }) => unconfirmed)).toEqual([undefined]);
+    const closed = producer.close();
+    await clock.advance(2900);
+    expect(await isSettled(closed)).toBe(false);
+    await clock.advance(200);
+    expect([await isSettled(closed), await failed, texts()]).toEqual([true, "AlreadyClosed", []]);
+  });
+
   it("is named by the timeout, after which the message is never written", async () => {
     const { producer, transaction, clock, answers, texts } = await startSlow({ sendTimeoutMs: 500 });
     const failed = producer.send({ data: "late", transaction }).catch((error) => error);
@@ -317,13 +329,18 @@ describe("a coordinator that is slow to add a topic", () => {
 });
 
 describe("the end of a transaction", () => {
+  const inStatus = (status) => ({
+    error: ServerError.InvalidTxnStatus,
+    message: `Expect Txn \`(0,0)\` to be in ABORTING status but it is in ${status} status`,
+  });
+
   /** Treats the requests to end a transaction in turn: `drop` ends the connection, and a number is an error. */
   async function endingWith(...answers) {
     const f = await start();
     const transaction = await f.begin(600_000);
     f.broker.on(CommandType.END_TXN, ({ requestId }, connection) => {
       const answer = answers.length > 1 ? answers.shift() : answers[0];
-      const error = typeof answer === "number" ? { error: answer, message: "no" } : {};
+      const error = typeof answer === "number" ? { error: answer, message: "no" } : answer.error && answer;
       if (answer === "drop") connection.drop();
       else if (answer !== "silence")
         connection.send({ type: CommandType.END_TXN_RESPONSE, body: { requestId, ...error } });
@@ -375,6 +392,8 @@ describe("the end of a transaction", () => {
     [["drop", ServerError.TransactionNotFound], "ABORTED"],
     [[ServerError.TransactionNotFound], "ERROR"],
     [["drop", ServerError.InvalidTxnStatus], "ERROR"],
+    [["drop", inStatus("ABORTED")], "ABORTED"],
+    [["drop", inStatus("COMMITTED")], "ERROR"],
   ])("after an abort with the answers %j is %s", async (answers, state) => {
     const { transaction, result } = await endingWith(...answers);
     const error = await result(transaction.abort());

@@ -261,19 +261,24 @@ describe("an acknowledgement in a transaction", () => {
 });
 
 describe("a handler with a transaction", () => {
-  it("commits only after a chain of sends that it has not awaited", async () => {
-    const f = await coordinated();
-    const producer = await f.client.createProducer({ topic: "results", batchingEnabled: false });
-    const sendAll = async (transaction) => {
-      for (const data of "abcdef") await producer.send({ data, transaction });
-    };
-    void f.consumer.run((_, { transaction }) => void sendAll(transaction), { transaction: true });
-    f.broker.deliver({ entryId: 0, texts: ["a"] });
-    while (commits(f) === 0) await f.settle();
-    const { SEND, ACK, END_TXN } = CommandType;
-    const order = f.broker.types.filter((type) => [SEND, ACK, END_TXN].includes(type));
-    expect(order.slice(order.indexOf(SEND))).toEqual([...Array(6).fill(SEND), ACK, END_TXN]);
-  });
+  it.each(["producer", "client"])(
+    "commits only after a chain of sends of a %s that it has not awaited",
+    async (way) => {
+      const f = await coordinated();
+      const producer = await f.client.createProducer({ topic: "results", batchingEnabled: false });
+      const send = async (data, transaction) =>
+        way === "client" ? f.client.send("results", data, { transaction }) : producer.send({ data, transaction });
+      const sendAll = async (transaction) => {
+        for (const data of "abcdef") await send(data, transaction);
+      };
+      void f.consumer.run((_, { transaction }) => void sendAll(transaction), { transaction: true });
+      f.broker.deliver({ entryId: 0, texts: ["a"] });
+      while (commits(f) === 0) await f.clock.advance(1);
+      const { SEND, ACK, END_TXN } = CommandType;
+      const order = f.broker.types.filter((type) => [SEND, ACK, END_TXN].includes(type));
+      expect(order.slice(order.indexOf(SEND))).toEqual([...Array(6).fill(SEND), ACK, END_TXN]);
+    },
+  );
 
   it("commits nothing if it rejects its message without throwing", async () => {
     const f = await coordinated({ type: "Shared" });
