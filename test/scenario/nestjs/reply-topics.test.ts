@@ -2,7 +2,7 @@ import { MessagePattern } from "@nestjs/microservices";
 import { defineTopic } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { lastValueFrom } from "rxjs";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { Scene } from "./application.ts";
 
 it("rejects send at once without a replyTopic, sends nothing, and still emits", async () => {
@@ -35,4 +35,21 @@ it("uses a declared reply topic without retention on a cluster that creates no t
   onTestFinished(() => scene.t.close());
   await scene.serve([[MessagePattern("double"), (n: number) => 2 * n]]);
   expect(await lastValueFrom(scene.caller({ replyTopic: "shop-replies" }).send("double", 4))).toBe(8);
+});
+
+it("sends no request while the reader of replies is opening, also after a cancelled one", async () => {
+  const scene = await Scene.start();
+  await scene.t.client.subscribe({ topic: "ask", subscription: "s" });
+  const caller = scene.caller();
+  await caller.connect();
+  const opening = Promise.withResolvers();
+  vi.spyOn(caller.unwrap(), "createReader").mockReturnValue(opening.promise);
+  const first = caller.send("ask", 1).subscribe();
+  await scene.t.settle();
+  first.unsubscribe();
+  await scene.t.settle();
+  const second = lastValueFrom(caller.send("ask", 2)).catch((error) => error.message);
+  await scene.t.settle();
+  opening.reject(new Error("no reader"));
+  expect([await second, (await scene.t.messages("ask")).length]).toEqual(["no reader", 0]);
 });

@@ -184,6 +184,25 @@ describe("an acknowledgement in a transaction", () => {
     expect([await outcome(transaction.commit()), commits(f)]).toEqual(["TransactionHasFailedOperation", 0]);
   });
 
+  it("of a list waits for the answers of all its topics, and of an empty list for none", async () => {
+    const f = await coordinated({ topic: undefined, topics: ["a", "b"], type: "Shared" });
+    const [first, second] = f.broker.of(CommandType.SUBSCRIBE).map(({ consumerId }) => consumerId);
+    for (const consumerId of [first, second]) f.broker.deliver({ consumerId, entryId: 0, texts: ["x"] });
+    const messages = await take(f.consumer, 2);
+    const transaction = await f.client.newTransaction();
+    await f.consumer.acknowledge([], { transaction });
+    let refuse = () => undefined;
+    f.broker.on(CommandType.ACK, ({ requestId, consumerId }, connection) => {
+      if (consumerId === first) return false;
+      refuse = () => connection.send({ type: CommandType.ACK_RESPONSE, body: { requestId, consumerId, ...PENDING } });
+      return true;
+    });
+    const acknowledged = outcome(f.consumer.acknowledge(messages, { transaction }));
+    await f.clock.advance(100);
+    refuse();
+    expect(await acknowledged).toBe("TransactionConflict");
+  });
+
   it("of a list never commits if the broker has taken one of its messages back", async () => {
     const f = await coordinated({ type: "Shared" });
     f.broker.deliver({ entryId: 0, texts: ["old"] });

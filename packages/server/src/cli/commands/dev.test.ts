@@ -94,6 +94,21 @@ it("compares stored topics only after a change, and until they match again", asy
   expect(await run()).toEqual([3, false]);
 });
 
+it.each([
+  ["partitions", ({ topics }) => topics.updatePartitions("orders", 4)],
+  ["schemas", ({ schemas }) => schemas.delete("orders", { force: true })],
+  ["namespace", ({ namespaces }) => namespaces.setPolicy("public/default", "subscriptionTypesEnabled", ["Shared"])],
+])("compares stored topics again after a change of their %s", async (_, change) => {
+  const { path } = folderWith();
+  const compare = vi.spyOn(differences, "differencesOf").mockResolvedValue({ changes: [], conflicts: [] });
+  onTestFinished(() => compare.mockRestore());
+  exporting(defineTopic("orders", { schema: schemaOf("string"), setup: { partitions: 3 } }));
+  await runDev(path, ["--topics=topics.ts"]);
+  await runDev(path, ["--topics=topics.ts"], ({ adminUrl }) => change(new PulsarAdmin({ serviceUrl: adminUrl })));
+  await runDev(path, ["--topics=topics.ts"]);
+  expect(compare).toHaveBeenCalledTimes(2);
+});
+
 it("reports at every later start that the consumers of a definition cannot connect", async () => {
   const { path } = folderWith();
   const topic = defineTopic("orders", { setup: {} });
