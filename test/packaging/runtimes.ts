@@ -30,7 +30,7 @@ const compat = new Pulsar.Client({ serviceUrl });
 const reader = await compat.createReader({ topic, startMessageId: Pulsar.MessageId.earliest() });
 if (!reader.hasNext()) throw new Error("hasNext");
 const read = (await reader.readNext()).getData().toString();
-if (read !== "packed") throw new Error(read);
+if (read !== "packed".repeat(200)) throw new Error(read);
 await compat.close();
 `;
 

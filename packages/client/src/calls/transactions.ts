@@ -1,3 +1,4 @@
+import { importTransactionCode } from "../consuming/consumer-engine.ts";
 import type { CoordinatedTransaction } from "../coordinators/coordinated-transaction.ts";
 import { OpenTransactions } from "../coordinators/open-transactions.ts";
 import { resolveTransactionTimeout } from "../coordinators/transaction-checks.ts";
@@ -24,8 +25,8 @@ export function beginTransaction(
 
 /** Loads the code for transactions on demand, because few pages have them. */
 async function loadAndBegin(core: ClientCore, timeoutMs: number): Promise<CoordinatedTransaction> {
-  const loading = loaded(core.runtime, import("../coordinators/transaction-starter.ts"));
-  const { TransactionStarter } = await loading.catch((error: unknown) => Promise.reject(codeMissing(error)));
-  core.transactionStarter ??= new TransactionStarter(core.context);
+  const loading = loaded(core.runtime, importTransactionCode());
+  const { createStarter } = await loading.catch((error: unknown) => Promise.reject(codeMissing(error)));
+  core.transactionStarter ??= createStarter(core.context);
   return core.transactionStarter.begin(timeoutMs);
 }

@@ -5,9 +5,12 @@ import { TransactionCoordinators } from "./transaction-coordinators.ts";
 /** Begins the transactions of a client, on the cluster that it uses at that time. */
 export class TransactionStarter {
   readonly #context: ClientContext;
+  readonly #membersClass: unknown;
   #coordinators: TransactionCoordinators | undefined;
 
-  constructor(context: ClientContext) {
+  /** @param membersClass See `CoordinatedTransaction`. */
+  constructor(context: ClientContext, membersClass: unknown) {
+    this.#membersClass = membersClass;
     this.#context = context;
   }
 
@@ -21,6 +24,10 @@ export class TransactionStarter {
       if (!coordinators.areLeft) throw error;
     });
     if (id === undefined) return this.begin(timeoutMs);
-    return new CoordinatedTransaction(coordinators, clock, id, { timeoutMs, requestedMs });
+    return new CoordinatedTransaction(coordinators, clock, id, {
+      timeoutMs,
+      requestedMs,
+      membersClass: this.#membersClass,
+    });
   }
 }

@@ -1,6 +1,7 @@
 import type { CoordinatedTransaction, TransactionOutcome } from "../../coordinators/coordinated-transaction.ts";
 import { takenBackError } from "../../coordinators/transaction-checks.ts";
 import { type PulsarError, toPulsarError } from "../../errors/errors.ts";
+import { TransactionAcks } from "../partition/acknowledging/transaction-acks.ts";
 import { type AckPlace, comparePlaces } from "../partition/entries/places.ts";
 import { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { FailedMessages } from "./failed-messages.ts";
@@ -16,11 +17,13 @@ interface Member {
 export class TransactionMembers {
   readonly #loans: Loans;
   readonly #failures: FailedMessages;
+  readonly #acks: TransactionAcks;
   readonly #members = new WeakMap<CoordinatedTransaction, Loan[]>();
 
   constructor(loans: Loans, failures: FailedMessages) {
     this.#loans = loans;
     this.#failures = failures;
+    this.#acks = new TransactionAcks(loans.partition.acknowledger.wire);
   }
 
   /** Acknowledges messages as one operation of their transaction. Rejects with the first error. */
@@ -37,6 +40,7 @@ export class TransactionMembers {
     try {
       await transaction.acknowledge(topic, options.subscription, async () => {
         errors = await acknowledger.acknowledgeIn(
+          this.#acks,
           transaction.id,
           members.map(({ place }) => place),
           cumulative,

@@ -8,7 +8,7 @@ import type { AckTracker } from "./ack-tracker.ts";
 import type { DeliveredEntries } from "./delivered-entries.ts";
 import type { OpenChunks } from "./open-chunks.ts";
 import type { SplitBatches } from "./split-batches.ts";
-import { TransactionAcks } from "./transaction-acks.ts";
+import type { TransactionAcks } from "./transaction-acks.ts";
 
 export interface PartitionAcknowledgerParts {
   readonly wire: ConsumerWire;
@@ -22,12 +22,14 @@ export interface PartitionAcknowledgerParts {
 export class PartitionAcknowledger {
   readonly #scope: PartitionScope;
   readonly #parts: PartitionAcknowledgerParts;
-  readonly #transactionAcks: TransactionAcks;
 
   constructor(scope: PartitionScope, parts: PartitionAcknowledgerParts) {
     this.#scope = scope;
     this.#parts = parts;
-    this.#transactionAcks = new TransactionAcks(parts.wire);
+  }
+
+  get wire(): ConsumerWire {
+    return this.#parts.wire;
   }
 
   /** Returns whether a cumulative acknowledgement would include the first chunks of a later message. */
@@ -60,6 +62,7 @@ export class PartitionAcknowledger {
 
   /** Acknowledges messages as part of a transaction. Resolves with the errors of those that have failed. */
   async acknowledgeIn(
+    requests: TransactionAcks,
     transaction: TransactionId,
     places: readonly AckPlace[],
     cumulative: boolean,
@@ -73,7 +76,7 @@ export class PartitionAcknowledger {
     if (consumer.life !== life) throw switchedError();
     // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
     acks.flush();
-    const errors = await this.#transactionAcks.send(transaction, places, cumulative);
+    const errors = await requests.send(transaction, places, cumulative);
     for (const place of places) if (!errors.has(place)) consumer.observer.acknowledged(place, cumulative, true);
     return errors;
   }
