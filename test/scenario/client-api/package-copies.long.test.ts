@@ -51,6 +51,20 @@ it("accepts the ids and transactions of another copy of the package", async () =
   expect((await t.admin.topics.stats("t")).subscriptions.s.msgBacklog).toBe(0);
 });
 
+it("gives a message back after an abort of another copy's transaction", async () => {
+  await using t = await startTestCluster();
+  await using other = new copy.PulsarClient({ serviceUrl: t.serviceUrl });
+  const options = { topic: "t", subscription: "s", type: "Shared", negativeAckRedeliveryDelayMs: 10 };
+  const consumer = await t.client.subscribe(options);
+  for (const text of "ab") await t.client.send("t", text);
+  const messages = [await consumer.receive(), await consumer.receive()];
+  const transaction = await other.newTransaction();
+  await consumer.acknowledge(messages, { transaction });
+  await transaction.abort();
+  const again = [await consumer.receive(5000), await consumer.receive(5000)];
+  expect(again.map((message) => message.text()).sort()).toEqual(["a", "b"]);
+});
+
 it("recognises the errors of another copy, but not as an application's subclass", () => {
   class Rejected extends own.FinalError {}
   const error = new copy.TimeoutError("late");

@@ -98,7 +98,7 @@ export class TransactionCoordinators {
         await connection.request(`ending transaction ${id}`, make);
       } catch (error) {
         const { code, serverError, message } = toPulsarError(error);
-        // A coordinator forgets a transaction as soon as it has ended. Pulsar also refuses a request that meets the end of an earlier one.
+        // An earlier request has aborted the transaction. The coordinator has then forgotten it, or Pulsar reports its status.
         const isAborted = code === "TransactionNotFound" || message.includes("it is in ABORTED status");
         if (action === "ABORT" && earlier > 0 && isAborted) return;
         const isUnanswered = requests > earlier && serverError === undefined;

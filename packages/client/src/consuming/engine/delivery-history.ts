@@ -16,8 +16,8 @@ export class DeliveryHistory {
   #entryId = -1;
   #acknowledged: BoundedMap<true> | undefined;
   /**
-   * The ledger, entry and index of each later acknowledgement. Only a redelivery moves them into the map, because a transactional
-   * worker records every message.
+   * The ledger, entry and index of each acknowledgement that is not in `#acknowledged` yet. A transactional worker records every
+   * message, but only a redelivery looks one up. The keys of the map are therefore built only then.
    */
   #recent: number[] = [];
   readonly #failed = new Map<string, Failed>();

@@ -3,7 +3,7 @@ import { takenBackError } from "../../coordinators/transaction-checks.ts";
 import { type PulsarError, toPulsarError } from "../../errors/errors.ts";
 import { TransactionAcks } from "../partition/acknowledging/transaction-acks.ts";
 import { type AckPlace, comparePlaces } from "../partition/entries/places.ts";
-import { ReceivedMessage } from "../partition/entries/received-message.ts";
+import type { ReceivedMessage } from "../partition/entries/received-message.ts";
 import type { FailedMessages } from "./failed-messages.ts";
 import type { Loan, Pending } from "./loan.ts";
 import type { Loans } from "./loans.ts";
@@ -34,7 +34,7 @@ export class TransactionMembers {
     const { lentFrom } = this.#loans;
     const members = targets.map((target): Member => {
       const place = delivered.complete(target);
-      return { place, loan: this.#join(target instanceof ReceivedMessage ? target : place, pending) };
+      return { place, loan: this.#join(isDelivery(target) ? target : place, pending) };
     });
     let errors: Map<AckPlace, PulsarError> | undefined;
     try {
@@ -58,12 +58,12 @@ export class TransactionMembers {
         const [first] = errors.values();
         if (first !== undefined) throw first;
       });
-    } catch (ofAll) {
+    } catch (failure) {
       for (const member of members) {
-        const error = errors === undefined ? toPulsarError(ofAll) : errors.get(member.place);
+        const error = errors === undefined ? toPulsarError(failure) : errors.get(member.place);
         if (error !== undefined) this.#onRefused(member, pending, error);
       }
-      throw ofAll;
+      throw failure;
     }
   }
 
@@ -87,7 +87,7 @@ export class TransactionMembers {
       return undefined;
     if (found === undefined && !pending.rewinds && !loans.table.isUnsettled(target)) return undefined;
     const loan = found ?? loans.open(target, "application");
-    if (found === undefined && target instanceof ReceivedMessage) loan.generation = target.entry.generation;
+    if (found === undefined && isDelivery(target)) loan.generation = target.entry.generation;
     if (!this.#members.has(transaction) && transaction.state === "OPEN") {
       const { lentFrom } = loans;
       this.#members.set(transaction, []);
@@ -97,7 +97,7 @@ export class TransactionMembers {
     loans.unqueue(loan);
     loan.pending = pending;
     // Only a delivery after this point can be the one that an abort causes.
-    if (loan.place instanceof ReceivedMessage) loan.link(loan.place);
+    if (isDelivery(loan.place)) loan.link(loan.place);
     loans.enter(loan, "transaction");
     return loan;
   }
@@ -156,4 +156,9 @@ export class TransactionMembers {
     loans.enter(loan, "aborted");
     return [];
   }
+}
+
+/** Replaces `instanceof`, because a transaction of another copy of the package brings that copy's `TransactionMembers`. */
+function isDelivery(place: AckPlace): place is ReceivedMessage {
+  return "entry" in place;
 }
