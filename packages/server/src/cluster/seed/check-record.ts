@@ -25,6 +25,10 @@ const whole = (min: number): Check => [
   (value) => Number.isSafeInteger(value) && (value as number) >= min,
   `an integer of at least ${min}`,
 ];
+const orNull = ([isValid, expected]: Check): Check => [
+  (value) => value === null || isValid(value),
+  `${expected} or null`,
+];
 
 const NAME: Check = [(value) => isText(value) && value !== "", "a name"];
 const TEXT: Check = [isText, "a text"];
@@ -72,7 +76,7 @@ const MESSAGE: Fields<SeedMessage> = {
   deliverAt: whole(0),
   deliverAfterMs: whole(0),
   partition: whole(0),
-  schemaVersion: whole(0),
+  schemaVersion: orNull(whole(0)),
 };
 
 /** Fields of an exported namespace that describe its cluster. A seed can contain them, but they have no effect. */

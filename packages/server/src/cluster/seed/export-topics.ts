@@ -36,8 +36,18 @@ export async function* exportTopic(admin: AdminContext, topic: string): AsyncGen
     if (message.isEncrypted) {
       throw new SeedError("Unsupported", `${message.topic} contains encrypted messages, which cannot be exported`);
     }
-    yield { topic: name.toString(), messages: [seedMessage(message, schemas, partitions > 0)] };
+    yield { topic: name.toString(), messages: [inCopy(seedMessage(message, schemas, partitions > 0), schemas)] };
   }
+}
+
+/**
+ * Gives a message the version that its schema gets in the copy. The copy counts from 0, whereas the versions of a topic
+ * continue after a deletion.
+ */
+function inCopy(message: SeedMessage, schemas: readonly SchemaVersion[]): SeedMessage {
+  if (schemas.length === 0) return message;
+  const index = schemas.findIndex(({ version }) => version === message.schemaVersion);
+  return { ...message, schemaVersion: index < 0 ? null : index };
 }
 
 function nameOf(topic: unknown): TopicName {

@@ -51,8 +51,8 @@ export interface SeedMessage {
   deliverAfterMs?: number;
   /** The number of the partition. Default: the hash of the key, or the next partition for a message without a key. */
   partition?: number;
-  /** The version of the topic's schema that the value has. Default: the latest. */
-  schemaVersion?: number;
+  /** The version of the topic's schema that the value has, or `null` for a message without a schema. Default: the latest. */
+  schemaVersion?: number | null;
 }
 
 /** How a seed creates a subscription. */

@@ -418,6 +418,7 @@ function schemaOf(
   schemas: readonly SchemaVersion[],
 ): SchemaVersion | undefined {
   if (schemaVersion === undefined) return schemas.at(-1);
+  if (schemaVersion === null) return undefined;
   const found = schemas.find(({ version }) => version === schemaVersion);
   if (found === undefined) throw new TypeError(`${name} has no version ${schemaVersion} of its schema`);
   return found;
