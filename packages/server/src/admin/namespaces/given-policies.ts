@@ -2,7 +2,7 @@ import { AUTH_ACTIONS, type Policies } from "../../broker/policies/policies.ts";
 import type { AdminCall } from "../admin-call.ts";
 import { checkBacklogQuota } from "../policies/checks.ts";
 import { NAMESPACE_POLICIES } from "../policies/namespace-policies.ts";
-import { offloadPoliciesOf } from "../policies/offload-policies.ts";
+import { givenOffloadPolicies } from "../policies/offload-policies.ts";
 import * as values from "../policies/policy-values.ts";
 import { choice, flag, listOf, long, mapOf, object, type Read, text } from "../policies/values.ts";
 import { requireAllowed } from "./clusters.ts";
@@ -65,5 +65,5 @@ export async function givenPolicies(
   if (allowed.length > 0) await requireAllowed(target, allowed, [clusterName]);
   if (group !== undefined) await requireResourceGroup(target, group);
   const offload = body.offload_policies ?? undefined;
-  return offload === undefined ? policies : { ...policies, offload_policies: offloadPoliciesOf(offload) };
+  return offload === undefined ? policies : { ...policies, offload_policies: givenOffloadPolicies(offload) };
 }

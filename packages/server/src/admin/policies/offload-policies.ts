@@ -107,6 +107,18 @@ export function offloadPoliciesOf(body: unknown): OffloadPolicies {
   return policies;
 }
 
+/**
+ * Returns the offload policies that a namespace is created with. Thresholds alone need no driver, because a namespace gets
+ * such a policy from their own operations. Throws as `offloadPoliciesOf` does.
+ */
+export function givenOffloadPolicies(body: unknown): OffloadPolicies {
+  const policies = read(body, "offloadPolicies") as OffloadPolicies;
+  const hasOnlyThresholds = Object.keys(policies).every(
+    (name) => name in DEFAULTS || /Threshold|DeletionLag/.test(name),
+  );
+  return hasOnlyThresholds ? policies : offloadPoliciesOf(body);
+}
+
 function checkBucket(policies: OffloadPolicies): void {
   try {
     checkNewBucket(offloadTargetOf({} as OffloadSettings, policies) as OffloadTarget);
