@@ -41,12 +41,12 @@ export function encryptionContextOf(
   isEncrypted: boolean,
 ): EncryptionContext | undefined {
   if (metadata.encryptionKeys.length === 0) return undefined;
-  const keys: Record<string, EncryptedDataKey> = {};
-  for (const { key, value, metadata: pairs = [] } of metadata.encryptionKeys) {
-    keys[key] = { value, metadata: Object.fromEntries(pairs.map((p) => [p.key, p.value])) };
-  }
+  const keys = metadata.encryptionKeys.map(({ key, value, metadata: pairs = [] }): [string, EncryptedDataKey] => [
+    key,
+    { value, metadata: Object.fromEntries(pairs.map((p) => [p.key, p.value])) },
+  ]);
   return {
-    keys,
+    keys: Object.fromEntries(keys),
     algorithm: metadata.encryptionAlgo ?? "",
     param: metadata.encryptionParam ?? new Uint8Array(0),
     compressionType: COMPRESSION_NAMES[metadata.compression ?? 0] ?? "NONE",

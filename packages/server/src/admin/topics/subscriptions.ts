@@ -63,9 +63,9 @@ export async function deleteSubscription(call: AdminCall): Promise<void> {
 }
 
 export async function getSubscriptionProperties(call: AdminCall): Promise<unknown> {
-  const properties: Record<string, string> = {};
+  let properties: Record<string, string> = {};
   await eachPartition(call.context, call.topic, (topic) => {
-    Object.assign(properties, ownProperties(existingSubscription(topic, call.subscription).cursor));
+    properties = { ...properties, ...ownProperties(existingSubscription(topic, call.subscription).cursor) };
   });
   return properties;
 }
