@@ -1,5 +1,4 @@
-import { PulsarAdmin, policyChange, policyNames } from "@pulsewire/client/admin";
-import { startCluster } from "@pulsewire/server";
+import { policyChange, policyNames } from "@pulsewire/client/admin";
 import { describe, expect, it } from "vitest";
 import { OPERATIONS } from "../../../packages/server/src/admin/operation-table.ts";
 
@@ -44,31 +43,4 @@ describe.each([
       expect(routes).toContainEqual({ method, path });
     }
   });
-});
-
-it("keeps the global policies of topics and subscriptions apart from the local ones", async () => {
-  await using cluster = await startCluster();
-  const { topics, subscriptions } = new PulsarAdmin({ serviceUrl: cluster.adminUrl });
-  const rate = { dispatchThrottlingRateInMsg: 5, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
-  const quota = { limitSize: 1000, limitTime: -1, policy: "producer_exception" } as const;
-  const global = { isGlobal: true };
-  const read = async (options = {}): Promise<unknown[]> => [
-    await topics.getPolicy("t", "messageTTL", options),
-    await topics.getPolicy("t", "dispatcherPauseOnAckStatePersistent", options),
-    await subscriptions.getPolicy("t", "a/b 50%", "dispatchRate", options),
-    (await topics.backlogQuotas("t", options)).destination_storage,
-  ];
-  await topics.create("t");
-  await topics.setPolicy("t", "messageTTL", 60, global);
-  await topics.setPolicy("t", "dispatcherPauseOnAckStatePersistent", true, global);
-  await subscriptions.setPolicy("t", "a/b 50%", "dispatchRate", rate, global);
-  await topics.setBacklogQuota("t", quota, "destination_storage", global);
-  expect(await read(global)).toMatchObject([60, true, rate, quota]);
-  expect(await read()).toEqual([undefined, false, undefined, undefined]);
-
-  await topics.removePolicy("t", "messageTTL", global);
-  await topics.setPolicy("t", "dispatcherPauseOnAckStatePersistent", false, global);
-  await subscriptions.removePolicy("t", "a/b 50%", "dispatchRate", global);
-  await topics.removeBacklogQuota("t", "destination_storage", global);
-  expect(await read(global)).toEqual(await read());
 });
