@@ -23,12 +23,9 @@ export function isJson(text: string): boolean {
 export function memberOf(source: string, name: string): string | undefined {
   let found: string | undefined;
   eachPart(source, (start, colon, end) => {
-    const nameStart = source.indexOf('"', start);
-    const isPlain = source.startsWith(name, nameStart + 1) && source.charCodeAt(nameStart + 1 + name.length) === QUOTE;
-    const isEscaped = (): boolean => source.slice(nameStart, colon).includes("\\");
-    if (isPlain || (isEscaped() && JSON.parse(source.slice(start, colon)) === name)) {
-      found = source.slice(colon + 1, end).trim();
-    }
+    const written = source.slice(source.indexOf('"', start) + 1, source.lastIndexOf('"', colon));
+    const own = written.includes("\\") ? JSON.parse(`"${written}"`) : written;
+    if (own === name) found = source.slice(colon + 1, end).trim();
   });
   return found;
 }
