@@ -41,6 +41,7 @@ test.each([
   ['{"key":"k"}', "needs a value or base64"],
   ['{"base64":"a?"}', "base64 must be bytes in base64"],
   ['{"value":1,"eventTime":"today"}', "eventTime must be a whole number"],
+  ['{"value":1,"eventTime":-1}', "eventTime must be a whole number"],
   ['{"value":1,"properties":{"a":{}}}', "properties.a must be a text"],
   ['{"value":1,"schema":"AVRO"}', "schema must be an object"],
   ['{"base64":"","encrypted":true}', "is encrypted"],

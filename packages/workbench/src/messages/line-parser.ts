@@ -1,5 +1,6 @@
 import { shortened } from "@pulsewire/schemas";
 import { fromBase64 } from "./bytes.ts";
+import { isSendableEventTime } from "./event-time.ts";
 import { compact, compareJson, itemsOf, memberOf } from "./json-source.ts";
 import type { LineSchema } from "./line-schema.ts";
 import type { OutgoingMessage } from "./outgoing.ts";
@@ -80,8 +81,9 @@ function messageOf(
   const keyBytes = bytesOf(parsed.keyBase64, "keyBase64");
   if (isGiven(key) && keyBytes !== undefined) throw new TypeError("A message has either key or keyBase64");
   const schema = schemaOf(parsed.schema);
+  const hasId = origin !== undefined || (isGiven(parsed.id) && isGiven(parsed.publishTime));
   return {
-    notation: notationOf(parsed, schema, origin !== undefined),
+    notation: notationOf(parsed, schema, hasId),
     json: typeof value === "string" || value === undefined ? undefined : memberOf(source, "value"),
     string: typeof value === "string" ? value : undefined,
     data,
@@ -90,15 +92,14 @@ function messageOf(
     key: isGiven(key) ? textOf(parsed, source, "key", "key") : keyBytes,
     orderingKey: bytesOf(parsed.orderingKey, "orderingKey"),
     properties: propertiesOf(parsed.properties, source),
-    eventTime: msOf(parsed.eventTime, "eventTime"),
+    eventTime: eventTimeOf(parsed.eventTime, hasId),
     deliverAfterMs: msOf(parsed.deliverAfterMs, "deliverAfterMs"),
     deliverAt: msOf(parsed.deliverAt, "deliverAt"),
   };
 }
 
 /** An export has the id of the message and the hash of its schema. Only earlier ones lack `logicalTypes`. */
-function notationOf(members: Members, schema: LineSchema | undefined, hasHead: boolean): MessageLine["notation"] {
-  const hasId = hasHead || (isGiven(members.id) && isGiven(members.publishTime));
+function notationOf(members: Members, schema: LineSchema | undefined, hasId: boolean): MessageLine["notation"] {
   if (members.logicalTypes === true) return "logical";
   if (schema?.hash === undefined) return hasId && schema === undefined ? "unknown" : "logical";
   if (schema.type === "JSON") return "logical";
@@ -154,6 +155,12 @@ function msOf(value: unknown, name: string): number | undefined {
   if (!isGiven(value)) return undefined;
   if (!Number.isSafeInteger(value) || (value as number) < 0) throw wrong(name, "a whole number of ms", value);
   return value as number;
+}
+
+/** An export has the time that the broker has stored, so that time is no mistake of the user. */
+function eventTimeOf(value: unknown, isExported: boolean): number | undefined {
+  if (isSendableEventTime(value)) return value;
+  return isExported && Number.isInteger(value) ? undefined : msOf(value, "eventTime");
 }
 
 function propertiesOf(value: unknown, line: string): Readonly<Record<string, string>> | undefined {

@@ -4,6 +4,7 @@ import { type AvroType, indentedJson, parseAvro, parseWrittenJson } from "@pulse
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
+import { isSendableEventTime } from "./event-time.ts";
 import { schemaInfoOf } from "./line-schema.ts";
 import { loadProtobuf, protobufFormat } from "./protobuf-format.ts";
 import { jsonOf, type SeenMessage, textOf } from "./seen-message.ts";
@@ -97,7 +98,7 @@ export function producerMessageOf(message: OutgoingMessage): ProducerMessage {
 export function copyOf(message: SeenMessage): OutgoingMessage {
   const { id, content, data, schema, schemaVersion, sentKey, orderingKey, properties, eventTime } = message;
   if (content.kind === "encrypted") throw new TypeError(`Message ${id} is encrypted, so the console cannot send it`);
-  const rest = { key: sentKey, orderingKey, properties, eventTime };
+  const rest = { key: sentKey, orderingKey, properties, eventTime: isSendableEventTime(eventTime) ? eventTime : 0 };
   if (content.kind === "nothing") return { ...rest, data: null };
   if (schemaVersion !== undefined && schema === undefined) {
     throw new TypeError(

@@ -1,3 +1,4 @@
+import { isSendableEventTime } from "@pulsewire/workbench/messages/event-time";
 import { GIVEN_POLICY_NAMES } from "../../admin/namespaces/given-policies.ts";
 import { TOPIC_POLICIES } from "../../admin/policies/topic-policies.ts";
 import { checkNames } from "../../check-names.ts";
@@ -71,7 +72,7 @@ const MESSAGE: Fields<SeedMessage> = {
   keyBase64: BASE64,
   orderingKey: BASE64,
   properties: PROPERTIES,
-  eventTime: whole(0),
+  eventTime: [isSendableEventTime, "an integer of at least 0"],
   publishTime: whole(0),
   deliverAt: whole(0),
   deliverAfterMs: whole(0),

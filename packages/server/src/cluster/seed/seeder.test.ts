@@ -23,6 +23,12 @@ it("gives roles to a tenant that the seed has implied, but not to one that it or
   );
 });
 
+it("stores an event time in nanoseconds", async () => {
+  await using t = await start();
+  await t.cluster.seed([{ topic: "orders", messages: [{ value: "a", eventTime: 1.8e18 }] }]);
+  expect((await t.messages("orders")).map(({ eventTime }) => eventTime)).toEqual([1.8e18]);
+});
+
 it("starts a subscription at Latest after the messages of all records, in each partition", async () => {
   await using t = await start();
   const subscriptionOptions = { late: { initialPosition: "Latest", properties: { team: "a" } } };
