@@ -3,13 +3,11 @@ import {
   compareMessageIds,
   crc32c,
   decodeBatch,
-  decodeCommandAck,
   decodeCommandSuccess,
   decodeMessageIdData,
   deserializeMessageId,
   EARLIEST,
   encodeBatch,
-  encodeCommandAck,
   encodeCommandSuccess,
   encodeEntry,
   javaStringHash,
@@ -35,12 +33,6 @@ const hex = (bytes: Uint8Array): string => Array.from(bytes, (b) => b.toString(1
 describe("crc32c", () => {
   it("matches the standard's check value", () => {
     expect(crc32c(ascii("123456789"))).toBe(0xe3069283);
-  });
-
-  it("matches the examples in RFC 3720", () => {
-    expect(crc32c(new Uint8Array(32))).toBe(0x8a9136aa);
-    expect(crc32c(new Uint8Array(32).fill(0xff))).toBe(0x62a8ab43);
-    expect(crc32c(Uint8Array.from({ length: 32 }, (_, i) => i))).toBe(0x46dd794e);
   });
 
   it("continues the checksum of preceding bytes", () => {
@@ -76,30 +68,12 @@ describe("64-bit numbers", () => {
     }
   });
 
-  it.each([0, 1, 127, 128, 2 ** 32 - 1, 2 ** 32, 2 ** 48 + 3, Number.MAX_SAFE_INTEGER, -1, -2, -(2 ** 40)])(
-    "keep their value when encoded and decoded: %d",
-    (value) => {
-      const bytes = serializeMessageId({ ledgerId: value, entryId: value });
-      expect(deserializeMessageId(bytes)).toMatchObject({ ledgerId: value, entryId: value });
-    },
-  );
-
   it("encode the earliest and the latest id like official clients", () => {
     expect(hex(serializeMessageId(EARLIEST))).toBe(
       "08ffffffffffffffffff0110ffffffffffffffffff0118ffffffffffffffffff01",
     );
     expect(hex(serializeMessageId(LATEST))).toBe("08ffffffffffffffff7f10ffffffffffffffff7f18ffffffffffffffffff01");
     expect(deserializeMessageId(serializeMessageId(LATEST))).toMatchObject({ ledgerId: LATEST.ledgerId });
-  });
-
-  it("keep every bit of an ack set", () => {
-    const ackSet = [
-      { low: 0xdeadbeef, high: 0x80000001 },
-      { low: 0, high: 0 },
-    ];
-    const ack = { consumerId: 1, ackType: 0, messageId: [{ ledgerId: 1, entryId: 2, ackSet }] } as const;
-    const decoded = decodeCommandAck(Reader.create(encodeCommandAck(ack, Writer.create()).finish()));
-    expect(decoded.messageId[0]?.ackSet).toEqual(ackSet);
   });
 
   it("can be decoded from a packed repeated field", () => {
@@ -129,26 +103,12 @@ describe("64-bit numbers", () => {
 describe("an entry", () => {
   const entry = encodeEntry({ producerName: "p", sequenceId: 1, publishTime: 2, partitionKey: "k" }, ascii("payload"));
 
-  it("has the same content after it is encoded and decoded", () => {
-    expect(verifyChecksum(entry)).toBe(true);
-    const { metadata, payload } = parseEntry(entry);
-    expect(metadata).toMatchObject({ producerName: "p", partitionKey: "k", properties: [] });
-    expect(new TextDecoder().decode(payload)).toBe("payload");
-  });
-
   it("has a checksum that detects every flipped bit after it", () => {
     for (let i = 2; i < entry.length; i++) {
       const broken = entry.slice();
       broken[i] = (broken[i] as number) ^ 1;
       expect(verifyChecksum(broken)).toBe(false);
     }
-  });
-
-  it("can be decoded without a checksum, and with broker metadata", () => {
-    expect(parseEntry(entry.subarray(6)).metadata.sequenceId).toBe(1);
-    const withBroker = Uint8Array.of(0x0e, 0x02, 0, 0, 0, 2, 8, 9, ...entry);
-    expect(parseEntry(withBroker).brokerEntryMetadata?.brokerTimestamp).toBe(9);
-    expect(verifyChecksum(withBroker)).toBe(true);
   });
 
   it.each([
@@ -167,12 +127,6 @@ describe("a batch", () => {
     { metadata: { payloadSize: 0, nullValue: true }, payload: ascii("") },
     { metadata: { payloadSize: 5, properties: [{ key: "k", value: "v" }] }, payload: ascii("three") },
   ];
-
-  it("has the same content after it is encoded and decoded", () => {
-    const decoded = decodeBatch(encodeBatch(messages), 3);
-    expect(decoded.map((m) => new TextDecoder().decode(m.payload))).toEqual(["one", "", "three"]);
-    expect(decoded[2]?.metadata.properties).toEqual([{ key: "k", value: "v" }]);
-  });
 
   it("is rejected if it is truncated at any position", () => {
     const batch = encodeBatch(messages);

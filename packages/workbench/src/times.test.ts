@@ -1,5 +1,6 @@
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { parseDate, parseDuration, parseSeconds, parseTime } from "./times.ts";
+import { parseDate, parseDuration, parseOptionTime, parseSeconds, parseTime } from "./times.ts";
 
 it.each([
   ["500ms", 500, 0.5],
@@ -40,3 +41,52 @@ it.each(["24:00", "14:60", "14:18:60", "14:1", "15:204", "2027-01-08 25:00", "20
     expect(parseTime(text, 0)).toBeUndefined();
   },
 );
+
+it("reads a duration in each unit as that time before now", async () => {
+  const UNITS = {
+    ms: { milliseconds: 1 },
+    s: { seconds: 1 },
+    m: { minutes: 1 },
+    h: { hours: 1 },
+    d: { days: 1 },
+    w: { days: 7 },
+    y: { days: 365 },
+  };
+  const property = fc.property(fc.constantFrom("0", "1", "010", "0.5", "1.25", "100000"), fc.nat(), (amount, nowMs) => {
+    for (const [unit, length] of Object.entries(UNITS)) {
+      const ms = Math.round(amount * Temporal.Duration.from(length).total("milliseconds"));
+      const text = amount + unit;
+      expect([parseDuration(text), parseSeconds(text), parseOptionTime(text, nowMs)]).toEqual([
+        ms,
+        ms / 1000,
+        nowMs - ms,
+      ]);
+    }
+  });
+  await fc.assert(property, { seed: 1, numRuns: 15 });
+});
+
+it("reads a point in time from each form in which programs print it", async () => {
+  // The hours are those in which no zone repeats a local time.
+  const day = fc.constantFrom("2028-02-29", "2026-12-31", "2027-01-01", "2027-10-09");
+  const clock = fc.constantFrom("09:05", "14:18:33", "14:00:00.5", "19:59:09.05", "20:00:59.999");
+  const property = fc.property(day, clock, (day, clock) => {
+    const local = Temporal.PlainDateTime.from(`${day}T${clock}`).toZonedDateTime(Temporal.Now.timeZoneId());
+    const ms = local.epochMilliseconds;
+    const elsewhere = local.withTimeZone("-03:30").toString({ timeZoneName: "never" });
+    const forms = [
+      `${ms}`,
+      `${local.toInstant()}`,
+      elsewhere,
+      `${day}T${clock}`,
+      `${day} ${clock}`,
+      clock,
+      clock.replace(/^0/, ""),
+    ];
+    for (const parse of [parseTime, parseOptionTime])
+      expect(forms.map((text) => parse(text, ms - 3_600_000))).toEqual(forms.map(() => ms));
+    const starts = [local.startOfDay().epochMilliseconds, Date.parse(`${day}T00:00Z`)];
+    expect([parseTime(day, 0), parseOptionTime(day, 0)]).toEqual(starts);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 15 });
+});

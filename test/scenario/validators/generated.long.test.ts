@@ -4,6 +4,7 @@ import { jsonSchema, PulsarClient } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
 import { forSuite } from "../../support/suite-options.ts";
 import { HARMFUL, history } from "./edits.ts";
+import { expectEqualValues } from "./equal-values.ts";
 import { ANY_INPUT, LIBRARIES, type Library, outputOf } from "./libraries.ts";
 import { type Field, Generator, type Model, textOf } from "./model.ts";
 import { expectRead, newTopic, print, seeds, startBroker } from "./trial.ts";
@@ -23,17 +24,7 @@ const CHANGING: Omit<Library, "build"> = {
 
 describe.each([...LIBRARIES, CHANGING])("$name", ({ name, lacks, render }) => {
   it.each(seeds(20))("returns every valid value equal, seed %i", (seed) => {
-    const generator = new Generator(seed, `values of ${name}`, lacks);
-    const model = generator.root();
-    print([{ edit: "validator", model }]);
-    const validator = render(model);
-    const schema = jsonSchema(validator);
-    for (let i = 0; i < 20; i++) {
-      const value = generator.value(model);
-      const payload = schema.encode(value)!;
-      expect(() => JSON.parse(new TextDecoder().decode(payload))).not.toThrow();
-      deepStrictEqual({ value: schema.decode(payload) }, outputOf(validator, value));
-    }
+    expectEqualValues({ name, lacks, render }, seed, 20);
   });
 
   it.each(seeds(20))("applies each transform once to what was sent, seed %i", (seed) => {

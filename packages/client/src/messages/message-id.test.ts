@@ -1,19 +1,36 @@
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { messageIdFrom, messageIdJson } from "../admin/resources/message-id-json.ts";
+import { coreId, MessageId as OfficialId, wrapId } from "../compat/message-id.ts";
 import { MessageId } from "./message-id.ts";
 
 describe("a message id", () => {
-  it("keeps its batch index and batch size when serialized", () => {
-    const id = MessageId.of({ ledgerId: 11, entryId: 0, partition: 3, batchIndex: 151, batchSize: 200 });
-    const copy = MessageId.fromBytes(id.toBytes());
-    expect(copy).toEqual(id);
-    expect(copy.batchSize).toBe(200);
-    expect(copy.equals(id)).toBe(true);
-    expect(String(copy)).toBe("11:0:3:151");
-  });
+  it("keeps the parts that each of its forms has", async () => {
+    const long = fc.oneof(fc.constantFrom(-1, 0, 127, 128, 2 ** 32, 2 ** 53 - 1), fc.nat());
+    const place = fc.record({ ledgerId: long, entryId: long });
+    const batch = fc.constantFrom([-1, 0], [0, 0], [0, 1], [127, 128], [151, 200]);
+    const first = fc.option(place, { nil: undefined, freq: 2 });
+    const property = fc.property(place, fc.constantFrom(-1, 0, 3), batch, first, (last, partition, batch, first) => {
+      const [batchIndex, batchSize] = batch;
+      const fields = { ...last, partition, batchIndex, batchSize };
+      const chunks = first && [first, { ledgerId: 1, entryId: 2 }, last];
+      const id = new MessageId(last.ledgerId, last.entryId, partition, batchIndex, batchSize, "orders", chunks);
+      for (const copy of [MessageId.fromBytes(id.toBytes()), coreId(OfficialId.deserialize(wrapId(id).serialize()))])
+        expect([copy.toJSON(), copy.chunks]).toEqual([fields, first && [first, last]]);
+      expect(MessageId.of(JSON.parse(JSON.stringify(id))).toJSON()).toEqual({ ...fields, topic: "orders" });
 
-  it("has partition -1 and batch index -1 if they are missing", () => {
-    const copy = MessageId.fromBytes(MessageId.of({ ledgerId: 5, entryId: 7 }).toBytes());
-    expect([copy.partition, copy.batchIndex, copy.batchSize, String(copy)]).toEqual([-1, -1, 0, "5:7:-1"]);
+      const json = { ...last, partitionIndex: partition, batchIndex };
+      expect([messageIdJson(id), messageIdFrom({ ...json, batchSize }).toJSON()]).toEqual([json, fields]);
+      const numbers = ({ ledgerId, entryId }) => [ledgerId, entryId, partition, batchIndex];
+      const places = first ? [first, last] : [last];
+      expect(`${id}`).toBe(
+        numbers(last)
+          .slice(0, batchIndex < 0 ? 3 : 4)
+          .join(":"),
+      );
+      expect(`${wrapId(id)}`).toBe(places.map((part) => `(${numbers(part)})`).join(";"));
+    });
+    await fc.assert(property, { seed: 1, numRuns: 40 });
   });
 
   it("is deeply equal to an id of the same message without a topic, but not to that of another message", () => {
@@ -22,12 +39,6 @@ describe("a message id", () => {
     expect(id).toStrictEqual(MessageId.of(fields));
     for (const other of [{ ledgerId: 12 }, { entryId: 1 }, { partition: 0 }, { batchIndex: 0 }])
       expect(id).not.toEqual(MessageId.of({ ...fields, ...other }));
-  });
-
-  it("keeps all parts that `MessageId.of` accepts when written as JSON", () => {
-    const fields = { ledgerId: 11, entryId: 0, partition: 3, batchIndex: 1, batchSize: 2, topic: "orders" };
-    const copy = MessageId.of(JSON.parse(JSON.stringify(MessageId.of(fields))));
-    expect(copy.toJSON()).toEqual(fields);
   });
 
   it("can be `earliest` or `latest`, even after it has been serialized", () => {

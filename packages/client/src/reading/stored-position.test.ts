@@ -1,4 +1,5 @@
 import { murmur3Hash } from "@pulsewire/protocol";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { fingerprintOf } from "../consuming/partition/entries/fingerprint.ts";
 import type { StartPosition } from "../consuming/partition/position/start-position.ts";
@@ -32,6 +33,41 @@ it("reads and writes version 1", () => {
   expect(parsePosition(VERSION_1, TOPIC)).toEqual(POSITIONS);
   expect(formatPosition(TOPIC, parsePosition(VERSION_1, TOPIC))).toBe(VERSION_1);
   expect(formatPosition(TOPIC, POSITIONS)).toBe(VERSION_1);
+});
+
+it("reads back the position of each partition", async () => {
+  const number = fc.oneof(fc.constantFrom(0, 1, 2 ** 32, 2 ** 53 - 1), fc.nat());
+  const place = fc.record({ ledgerId: number, entryId: number });
+  const witness = fc.record(
+    { ledgerId: number, entryId: fc.oneof(number, fc.constant(-1)), fingerprint: number, lastAtMs: number },
+    { requiredKeys: ["ledgerId", "entryId"] },
+  );
+  const startOf = (partition: number) => {
+    const id = fc
+      .tuple(place, fc.constantFrom([-1, 0], [0, 1], [2, 5]), fc.option(place, { nil: undefined, freq: 2 }))
+      .map(
+        ([last, batch, first]) =>
+          new MessageId(last.ledgerId, last.entryId, partition, ...batch, undefined, first && [first, last]),
+      );
+    const start = fc.oneof(
+      fc.record({ kind: fc.constant("id"), id, inclusive: fc.boolean() }),
+      fc.record({ kind: fc.constant("time"), timestampMs: number }),
+      fc.constantFrom(MessageId.earliest, MessageId.latest).map((id) => ({ kind: "id", id, inclusive: false })),
+    );
+    return fc
+      .tuple(start, fc.option(witness, { nil: undefined }))
+      .map(([start, witness]) => [partition, { ...start, witness }]);
+  };
+  // An id has private parts, which a deep comparison would skip.
+  const partsOf = (all) => [...all].map(([index, start]) => [index, start, start.id?.batchSize, start.id?.chunks]);
+  const topic = fc.constantFrom("", "a", '"', "???>>>").map((end) => TOPIC + end);
+  const known = new WeakMap();
+  const property = fc.property(topic, fc.tuple(...[10, -1, 0, 1].map(startOf)), (topic, starts) => {
+    const text = formatPosition(topic, new Map(starts), known);
+    expect(text).toMatch(/^[\w.-]+$/);
+    expect(partsOf(parsePosition(text, topic))).toEqual(partsOf(starts));
+  });
+  await fc.assert(property, { seed: 1, numRuns: 25 });
 });
 
 it("keeps the fingerprints of version 1", () => {

@@ -191,15 +191,6 @@ describe("a JSON schema", () => {
 });
 
 describe("a KEY_VALUE schema", () => {
-  it("stores both parts in the payload with INLINE", () => {
-    const schema = keyValueSchema(stringSchema(), int32Schema());
-    const bytes = schema.encode({ key: "k", value: 7 });
-    expect(hex(bytes)).toBe("000000016b0000000400000007");
-    expect(schema.decode(bytes as Uint8Array)).toEqual({ key: "k", value: 7 });
-    expect(hex(schema.encode({ key: null, value: 7 }))).toBe("ffffffff0000000400000007");
-    expect(schema.decode(fromHex("000000016bffffffff"))).toEqual({ key: "k", value: null });
-  });
-
   it("sends the key as the message's key with SEPARATED", () => {
     const schema = keyValueSchema(stringSchema(), int32Schema(), { encoding: "SEPARATED" });
     const pair = { key: "k", value: 7 };

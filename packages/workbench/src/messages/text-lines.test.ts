@@ -1,3 +1,4 @@
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type TextLine, TextLines } from "./text-lines.ts";
 
@@ -11,13 +12,19 @@ function linesOf(bytes: Uint8Array, chunkBytes: number, keepsBytes = false): Tex
 const TEXT = "a ü\r\n\r\n😀\ufffd\u0a0d\nb\rlast";
 
 test.each([
-  ["UTF-8", Buffer.from(TEXT)],
-  ["UTF-8 with a byte order mark and a final line break", Buffer.from(`\ufeff${TEXT}\r\n`)],
-  ["UTF-16 from PowerShell", Buffer.from(`\ufeff${TEXT}\r\n`, "utf16le")],
-  ["big-endian UTF-16", Buffer.from(`\ufeff${TEXT}`, "utf16le").swap16()],
-])("splits %s wherever the chunks end", (_, bytes) => {
-  for (const size of [1, 2, 3, 5, 100])
-    expect(linesOf(bytes, size)).toEqual(["a ü", "", "😀\ufffd\u0a0d", "b", "last"]);
+  ["UTF-8", (text) => Buffer.from(text)],
+  ["UTF-8 with a byte order mark", (text) => Buffer.from(`\ufeff${text}`)],
+  ["UTF-16 from PowerShell", (text) => Buffer.from(`\ufeff${text}`, "utf16le")],
+  ["big-endian UTF-16", (text) => Buffer.from(`\ufeff${text}`, "utf16le").swap16()],
+])("reads back the lines of %s wherever the chunks end", async (_, encode) => {
+  const line = fc.constantFrom("", " ", "a ü", "😀\ufffd", "\u0a0d\u0d0a");
+  const ends = fc.constantFrom("\n", "\r\n", "\r");
+  const lines = fc.array(line, { minLength: 1, maxLength: 4 });
+  const property = fc.property(lines, ends, fc.boolean(), fc.boolean(), (lines, end, isEnded, keepsBytes) => {
+    const bytes = encode(lines.join(end) + (isEnded || lines.at(-1) === "" ? end : ""));
+    for (const size of [1, 2, 3, 5, 100]) expect(linesOf(bytes, size, keepsBytes)).toEqual(lines);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 15 });
 });
 
 test("keeps the bytes of a line that is not UTF-8 on request, and an input of one byte", () => {

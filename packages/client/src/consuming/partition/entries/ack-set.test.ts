@@ -1,3 +1,4 @@
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AckSet, hasBit } from "./ack-set.ts";
 
@@ -22,19 +23,29 @@ describe("an ack set", () => {
     ]);
   });
 
-  it("is complete once every message is acknowledged", () => {
-    const set = new AckSet(1, 2, 3);
-    set.acknowledge(0);
-    set.acknowledge(0);
-    set.acknowledge(2);
-    expect(set.complete).toBe(false);
-    set.acknowledge(1);
-    expect(set.complete).toBe(true);
-  });
-
-  it("acknowledges all messages up to an index", () => {
-    const set = new AckSet(1, 2, 10);
-    set.acknowledgeUpTo(6);
-    expect(set.toBits()).toEqual([{ low: 0b1110000000, high: 0 }]);
+  it("has the bits of the messages that a list of the unacknowledged ones has", async () => {
+    const sizes = fc.constantFrom(1, 2, 31, 32, 33, 63, 64, 65, 96, 128, 129);
+    const property = fc.property(
+      sizes,
+      fc.array(fc.tuple(fc.integer({ min: -3, max: 130 }), fc.nat(3))),
+      (size, acks) => {
+        const set = new AckSet(1, 2, size);
+        let open = [...Array(size).keys()];
+        for (const [number, kind] of acks) {
+          const index = (number + 3 * size) % size;
+          if (kind === 0) set.acknowledgeUpTo(index);
+          else set.acknowledge(index);
+          open = open.filter((i) => (kind === 0 ? i > index : i !== index));
+        }
+        const [all, bits] = [[...Array(size + 70).keys()], set.toBits()];
+        const whole = bits.reduceRight((sum, { low, high }) => (sum << 64n) + (BigInt(high) << 32n) + BigInt(low), 0n);
+        expect(whole).toBe(open.reduce((sum, i) => sum + 2n ** BigInt(i), 0n));
+        expect([bits.length, set.complete]).toEqual([Math.ceil(size / 64), open.length === 0]);
+        expect(`${all.filter((i) => hasBit(bits, i))} ${all.filter((i) => !set.isAcknowledged(i))}`).toBe(
+          `${open} ${open}`,
+        );
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 50 });
   });
 });

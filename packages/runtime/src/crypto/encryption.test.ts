@@ -1,4 +1,5 @@
 import { generateKeyPairSync, webcrypto } from "node:crypto";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { nodeEncryption } from "../node/node-encryption.ts";
 import { createWebEncryption } from "../web/web-encryption.ts";
@@ -7,8 +8,8 @@ const web = createWebEncryption(webcrypto.subtle as SubtleCrypto);
 if (web === undefined) throw new Error("WebCrypto is missing");
 const platforms = { node: nodeEncryption, web };
 
-const pair = generateKeyPairSync("rsa", { modulusLength: 2048 });
-const other = generateKeyPairSync("rsa", { modulusLength: 2048 });
+const pair = generateKeyPairSync("rsa", { modulusLength: 1024 });
+const other = generateKeyPairSync("rsa", { modulusLength: 1024 });
 const publicKeys = ["spki", "pkcs1"].map((type) => pair.publicKey.export({ type: type as "spki", format: "pem" }));
 const privateKeys = ["pkcs8", "pkcs1"].map((type) => pair.privateKey.export({ type: type as "pkcs8", format: "pem" }));
 const publicPem = (keys): string => keys.publicKey.export({ type: "spki", format: "pem" }).toString();
@@ -42,7 +43,7 @@ describe.each(["node", "web"] as const)("encryption for %s", (name) => {
     for (const publicKey of publicKeys) {
       for (const privateKey of privateKeys) {
         const wrapped = await encryption.wrap(publicKey, key);
-        expect(wrapped.length).toBe(256);
+        expect(wrapped.length).toBe(128);
         expect(new Uint8Array(await theOther.unwrap(new TextEncoder().encode(String(privateKey)), wrapped))).toEqual(
           key,
         );
@@ -50,10 +51,18 @@ describe.each(["node", "web"] as const)("encryption for %s", (name) => {
     }
   });
 
-  it("encrypts data that the other platform can decrypt", async () => {
-    const encrypted = await encryption.dataKey(key).encrypt(iv, payload);
-    expect(encrypted.length).toBe(payload.length + 16);
-    expect(new Uint8Array(await theOther.dataKey(key).decrypt(iv, encrypted))).toEqual(payload);
+  it("encrypts data to the same bytes as the other platform, and decrypts them", async () => {
+    // The bytes do not start their buffer, as in a message.
+    const bytes = (size: number) =>
+      fc.uint8Array({ minLength: size + 1, maxLength: size + 1 }).map((b) => b.subarray(1));
+    const payloads = fc.constantFrom(0, 1, 15, 16, 17, 32).chain(bytes);
+    const property = fc.property(bytes(32), bytes(12), payloads, async (key, iv, payload) => {
+      const encrypted = await theOther.dataKey(key).encrypt(iv, payload);
+      const own = encryption.dataKey(key);
+      const results = [await own.encrypt(iv, payload), await own.decrypt(iv, encrypted)];
+      expect(results.map((result) => result.toHex())).toEqual([encrypted.toHex(), payload.toHex()]);
+    });
+    await fc.assert(property, { seed: 1, numRuns: 15 });
   });
 
   it("rejects data that was changed, truncated or encrypted with a different key", async () => {
