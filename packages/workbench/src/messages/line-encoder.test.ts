@@ -69,6 +69,7 @@ const SCHEMAS = {
     jsonSchema({ definition: record(["null", "long"], "double") }),
     [...plain({ a: null, b: 1e-7 }), [{ a: 2n ** 53n + 1n, b: 0 }, '{"a":9007199254740993,"b":0}']],
   ],
+  "nullable json": [jsonSchema({ definition: ["null", "string", "boolean"] }), plain(null, "null", "", false)],
   avro: [
     avroSchema(record(["null", "boolean", "string"], DECIMAL), { logicalTypes: true }),
     plain({ a: null, b: "-0.01" }, { a: false, b: "12.50" }, { a: "\u2028", b: "1250.00" }),

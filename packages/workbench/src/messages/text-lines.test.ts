@@ -6,7 +6,9 @@ function linesOf(bytes: Uint8Array, chunkBytes: number, keepsBytes = false): Tex
   const lines = new TextLines("a.txt", { keepsBytes });
   const found: TextLine[] = [];
   for (let at = 0; at < bytes.length; at += chunkBytes) found.push(...lines.push(bytes.subarray(at, at + chunkBytes)));
-  return [...found, ...lines.end()];
+  const last = lines.end();
+  if (last.length > 1) throw new Error("a complete line has waited for the end of the file");
+  return [...found, ...last];
 }
 
 const TEXT = "a ü\r\n\r\n😀\ufffd\u0a0d\nb\rlast";
