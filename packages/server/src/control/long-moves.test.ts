@@ -1,9 +1,31 @@
 import { describe, expect, it } from "vitest";
-import { startTestCluster } from "../testing/start-test-cluster.ts";
+import { platformRuntime } from "../testing/platform.ts";
+import { startTestClusterOn } from "../testing/test-cluster.ts";
 
 const DAY_MS = 86_400_000;
 const NAMESPACE = "public/default";
-const start = () => startTestCluster({ clock: "virtual", network: "memory" });
+
+/**
+ * Starts a cluster on a machine of a fixed speed, because a move skips more checks if its stops take long.
+ * @param turnMs The real time that each turn of the event loop seems to take.
+ */
+function start(turnMs = 0) {
+  const platform = platformRuntime();
+  const { clock: real } = platform;
+  const startMs = real.now();
+  let elapsedMs = 0;
+  const clock = {
+    now: () => startMs + elapsedMs,
+    monotonicMs: () => elapsedMs,
+    setTimer: (...parts) => real.setTimer(...parts),
+    setTicker: (...parts) => real.setTicker(...parts),
+    soon(callback) {
+      elapsedMs += turnMs;
+      real.soon(callback);
+    },
+  };
+  return startTestClusterOn({ ...platform, clock }, { clock: "virtual", network: "memory" });
+}
 
 describe("a move of a month", () => {
   it("delivers a delayed message at its time, unless it has expired shortly before", async () => {
@@ -41,5 +63,30 @@ describe("a move of a month", () => {
     await t.admin.subscriptions.create("public/other/kept", "s", "earliest");
     await t.time.advance(30 * DAY_MS);
     expect(await t.admin.topics.list(NAMESPACE)).toEqual(left);
+  });
+
+  it("deletes no topic early on a slow machine, where it skips the checks of days", async () => {
+    await using t = await start(20);
+    const ways = {
+      delete_when_no_subscriptions: ["subscriptionExpirationTime", 14 * 24 * 60],
+      delete_when_subscriptions_caught_up: ["messageTTL", 14 * 86_400],
+    };
+    const topics = [];
+    for (const [inactiveTopicDeleteMode, [policy, age]] of Object.entries(ways)) {
+      const namespace = `public/${policy}`;
+      await t.admin.namespaces.create(namespace);
+      await t.admin.namespaces.setPolicy(namespace, policy, age);
+      await t.admin.namespaces.setPolicy(namespace, "inactiveTopicPolicies", {
+        deleteWhileInactive: true,
+        inactiveTopicDeleteMode,
+        maxInactiveDurationSeconds: 16 * 86_400 + 60,
+      });
+      topics.push([namespace, `persistent://${namespace}/t`]);
+      await t.admin.subscriptions.create(`${namespace}/t`, "s", "earliest");
+      await using producer = await t.client.createProducer({ topic: `${namespace}/t` });
+      await producer.send("x");
+    }
+    await t.time.advance(30 * DAY_MS);
+    for (const [namespace, topic] of topics) expect(await t.admin.topics.list(namespace)).toEqual([topic]);
   });
 });

@@ -114,6 +114,8 @@ export class TopicHousekeeping {
     const holders = topic
       .backlogHolders()
       .filter(({ name, cursor }) => name !== COMPACTION_CURSOR && cursor.backlogEntries > 0);
+    // The backlog keeps the topic until now.
+    this.inactivity.look();
     await Promise.all(holders.map((holder) => holder.expireBefore(before)));
   }
 
@@ -133,6 +135,8 @@ export class TopicHousekeeping {
       this.#watchedSinceMs = context.clock.monotonicMs();
       throw error;
     });
+    // The subscriptions keep the topic until now. In a long move of a test's clock, its last check can be hours old.
+    this.inactivity.look();
     if (topic.isOpen) await Promise.all(expired().map((name) => subscriptions.delete(name)));
   }
 
