@@ -69,7 +69,10 @@ export const labels = (messages) => messages.map(labelOf).sort();
 export const entries = (messages) => [...new Set(messages.map(entryOf))].sort();
 
 /** Returns the messages of `some` that `others` lacks. */
-export const without = (some, others) => some.filter((own) => !others.some((other) => labelOf(other) === labelOf(own)));
+export function without(some, others) {
+  const known = new Set(others.map(labelOf));
+  return some.filter((own) => !known.has(labelOf(own)));
+}
 /** Returns the messages of `some` whose entries `others` also has. */
 export const sharingEntries = (some, others) => some.filter((own) => entries(others).includes(entryOf(own)));
 /** Returns the messages from the first one since a time on, in each partition. */
