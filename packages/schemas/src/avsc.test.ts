@@ -192,5 +192,6 @@ test("agrees with avsc on which changes of a field's primitive types are readabl
     if (readProblems(parse(reader), parse(writer)).length === 0) resolving.not.toThrow();
     else resolving.toThrow();
   });
-  await fc.assert(property, RUNS);
+  const examples = PRIMITIVES.flatMap((reader) => PRIMITIVES.map((writer) => [reader, writer]));
+  await fc.assert(property, { ...RUNS, examples, numRuns: examples.length + RUNS.numRuns });
 });
