@@ -117,7 +117,9 @@ it("exchanges the frames of every command with protobufjs, wherever a stream is 
     const frames = sent.map(({ command: { type, body }, entry }) => {
       const frame = sized(join(sized(judged(base, { type, [base.fieldsById[type].name]: body })), entry));
       const head = encodeFrame({ type, body }, entry.length);
-      expectSame(join(head.subarray(0, 4), reordered(base, head.subarray(4)), entry), frame);
+      // The judge needs time to prepare a decoder, and most commands already have its order.
+      if (Buffer.compare(join(head, entry), frame) !== 0)
+        expectSame(join(head.subarray(0, 4), reordered(base, head.subarray(4)), entry), frame);
       return frame;
     });
     const stream = join(...frames);

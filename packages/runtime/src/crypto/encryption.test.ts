@@ -8,6 +8,8 @@ const web = createWebEncryption(webcrypto.subtle as SubtleCrypto);
 if (web === undefined) throw new Error("WebCrypto is missing");
 const platforms = { node: nodeEncryption, web };
 
+const CURVES = import.meta.env.MODE === "long" ? ["P-256", "P-384", "P-521"] : ["P-256"];
+
 const pair = generateKeyPairSync("rsa", { modulusLength: 1024 });
 const other = generateKeyPairSync("rsa", { modulusLength: 1024 });
 const publicKeys = ["spki", "pkcs1"].map((type) => pair.publicKey.export({ type: type as "spki", format: "pem" }));
@@ -98,24 +100,21 @@ describe.each(["node", "web"] as const)("encryption for %s", (name) => {
     await expect(unwrap(other.privateKey.export({ type: "pkcs8", format: "pem" }))).rejects.toThrow();
   });
 
-  it.each(["P-256", "P-384", "P-521"])(
-    "encrypts and decrypts a data key with keys on the curve %s",
-    async (namedCurve) => {
-      for (const paramEncoding of ["named", "explicit"] as const) {
-        const ec = generateKeyPairSync("ec", { namedCurve, paramEncoding });
-        const wrapped = await encryption.wrap(publicPem(ec), key);
-        for (const type of ["pkcs8", "sec1"] as const) {
-          const privateKey = ec.privateKey.export({ type, format: "pem" });
-          expect(new Uint8Array(await theOther.unwrap(privateKey, wrapped))).toEqual(key);
-        }
-        const wrong = generateKeyPairSync("ec", { namedCurve }).privateKey.export({ type: "pkcs8", format: "pem" });
-        const unwrap = async (bytes: Uint8Array): Promise<Uint8Array> => encryption.unwrap(wrong, bytes);
-        await expect(unwrap(wrapped)).rejects.toThrow("encrypted for another key");
-        await expect(unwrap(wrapped.subarray(0, 40))).rejects.toThrow("too short");
-        await expect(unwrap(new Uint8Array(1000))).rejects.toThrow("too long");
+  it.each(CURVES)("encrypts and decrypts a data key with keys on the curve %s", async (namedCurve) => {
+    for (const paramEncoding of ["named", "explicit"] as const) {
+      const ec = generateKeyPairSync("ec", { namedCurve, paramEncoding });
+      const wrapped = await encryption.wrap(publicPem(ec), key);
+      for (const type of ["pkcs8", "sec1"] as const) {
+        const privateKey = ec.privateKey.export({ type, format: "pem" });
+        expect(new Uint8Array(await theOther.unwrap(privateKey, wrapped))).toEqual(key);
       }
-    },
-  );
+      const wrong = generateKeyPairSync("ec", { namedCurve }).privateKey.export({ type: "pkcs8", format: "pem" });
+      const unwrap = async (bytes: Uint8Array): Promise<Uint8Array> => encryption.unwrap(wrong, bytes);
+      await expect(unwrap(wrapped)).rejects.toThrow("encrypted for another key");
+      await expect(unwrap(wrapped.subarray(0, 40))).rejects.toThrow("too short");
+      await expect(unwrap(new Uint8Array(1000))).rejects.toThrow("too long");
+    }
+  });
 
   it("decrypts a message that Pulsar's Java client has encrypted with an EC key", async () => {
     const [wrapped, javaIv, encrypted] = FROM_JAVA.map((text) => Uint8Array.from(Buffer.from(text, "base64")));

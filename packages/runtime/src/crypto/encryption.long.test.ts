@@ -1,0 +1,2 @@
+// Runs the quick test with the larger curves too.
+import "./encryption.test.ts";
