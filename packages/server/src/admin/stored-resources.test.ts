@@ -129,7 +129,8 @@ const MAPS = {
 
 it.each(Object.keys(MAPS))("reads %s as they were set and removed", async (what) => {
   const { keys, values, set, remove, read } = MAPS[what];
-  const changes = fc.array(fc.tuple(keys, values), { minLength: 6, maxLength: 8 });
+  // The keys of the first three changes are equal, or prefixes of each other.
+  const changes = fc.tuple(...[...["a", "a", "ab"].map(fc.constant), keys, keys].map((key) => fc.tuple(key, values)));
   const property = fc.property(changes, async (pairs) => {
     const namespace = `public/n${++ids}`;
     await admin.namespaces.create(namespace);

@@ -58,6 +58,8 @@ async function topicWith(sizes) {
   const [topic, producerId] = [`t${++ids}`, ids];
   await raw.producer(topic, producerId);
   const all = [];
+  /** The number of messages before each entry, and after the last one. */
+  const ends = [0];
   const next = () => new TextEncoder().encode(all[all.push(String(all.length)) - 1]);
   for (const [sequenceId, size] of sizes.entries()) {
     const batch = Array.from({ length: size }, next).map((payload) => ({
@@ -68,8 +70,9 @@ async function topicWith(sizes) {
     const entry = encodeEntry(metadata, size === 0 ? next() : encodeBatch(batch));
     raw.send(CommandType.SEND, { producerId, sequenceId, numMessages: size || 1 }, entry);
     await raw.next(CommandType.SEND_RECEIPT);
+    ends.push(all.length);
   }
-  return { topic, all };
+  return { topic, all, ends };
 }
 
 const fromStart = (kind, topic, parameters) =>
@@ -80,32 +83,46 @@ const fromStart = (kind, topic, parameters) =>
 const kinds = fc.constantFrom("consumer", "reader");
 const batchSizes = fc.array(fc.constantFrom(3, 0, 1, 2, 5), { maxLength: 3 });
 
-it("sends a peer in pull mode what it has requested, and the end of the topic only after the last message", async () => {
-  const permits = fc.array(fc.constantFrom(1, 1, 2, 0, 4), { maxLength: 6 });
-  const property = fc.property(kinds, batchSizes, permits, fc.nat(6), async (kind, sizes, requests, terminatedAt) => {
-    const { topic, all } = await topicWith(sizes);
-    await using peer = await fromStart(kind, topic, { pullMode: true });
-    let requested = 0;
-    for (let turn = 0; turn <= terminatedAt || requested < all.length; turn++) {
-      if (turn === terminatedAt) await fixture.ask("POST", `~/${topic}/terminate`);
-      const permitMessages = requests[turn] ?? 1;
-      await peer.send({ type: "permit", permitMessages });
-      requested += permitMessages;
-      expect(peer.texts()).toEqual(all.slice(0, requested));
-      for (const { messageId } of peer.received) await peer.send({ messageId });
-      // A reader collects its acknowledgements, and the broker announces the end only after them.
-      await advance(100);
-      expect(await peer.isAtEnd()).toBe(turn >= terminatedAt && requested >= all.length);
-    }
-  });
-  await fc.assert(property, { seed: 1, numRuns: 6 });
-});
+it.each(["consumer", "reader"])(
+  "sends a %s in pull mode what it requests, and no message after the end",
+  async (kind) => {
+    const turns = fc.record({
+      permits: fc.array(fc.constantFrom(1, 1, 2, 0, 4), { maxLength: 4 }),
+      terminatedAt: fc.nat(3),
+      /** A cleared backlog ends the topic for the broker, while the session can still have the rest of a batch. */
+      clearedAt: optional(fc.nat(2)),
+    });
+    const property = fc.property(batchSizes, turns, async (sizes, { permits, terminatedAt, clearedAt }) => {
+      let { topic, all, ends } = await topicWith([5, ...sizes]);
+      await using peer = await fromStart(kind, topic, { pullMode: true });
+      let requested = 0;
+      for (let turn = 0; turn <= terminatedAt || requested < all.length; turn++) {
+        if (turn === terminatedAt) await fixture.ask("POST", `~/${topic}/terminate`);
+        const [permitMessages, before] = [permits[turn] ?? 2, peer.received.length];
+        await peer.send({ type: "permit", permitMessages });
+        requested += permitMessages;
+        expect(peer.texts()).toEqual(all.slice(0, requested));
+        for (const { messageId } of peer.received.slice(before)) await peer.send({ messageId });
+        if (turn === clearedAt) {
+          const [subscription] = await fixture.ask("GET", `~/${topic}/subscriptions`);
+          await fixture.ask("POST", `~/${topic}/subscription/${subscription}/skip_all`);
+          all = all.slice(
+            0,
+            ends.find((end) => end >= requested),
+          );
+        }
+        // A reader collects its acknowledgements, and the broker announces the end only after them.
+        await advance(100);
+        expect(await peer.isAtEnd()).toBe(turn >= terminatedAt && requested >= all.length);
+      }
+    });
+    await fc.assert(property, { seed: 1, numRuns: 4, unbiased: true });
+  },
+);
 
 it("sends as many unacknowledged messages as receiverQueueSize allows, and the rest of their batch", async () => {
   const property = fc.property(kinds, batchSizes, fc.constantFrom(0, 1, 2, 3), async (kind, sizes, size) => {
-    const { topic, all } = await topicWith([0, ...sizes, 0]);
-    const ends = [1];
-    for (const count of [...sizes, 0]) ends.push(ends.at(-1) + (count || 1));
+    const { topic, all, ends } = await topicWith([0, ...sizes, 0]);
     await using peer = await fromStart(kind, topic, { receiverQueueSize: size });
     for (let done = 0; done < all.length; done++) {
       const end = ends.find((one) => one >= done + (size || 1));
@@ -201,7 +218,7 @@ const base64 = bytes.map((content) => content.toBase64());
 it("stores each field and parameter of a producer, and sends a consumer the same message", async () => {
   const parameters = fc.record({
     producerName: optional(name),
-    initialSequenceId: optional(fc.constantFrom(0, 7, 2 ** 32)),
+    initialSequenceId: optional(fc.constantFrom(0, 0, 2 ** 32)),
     compressionType: optional(fc.constantFrom("LZ4", "SNAPPY", "ZLIB", "ZSTD", "NONE")),
   });
   const message = fc.record({

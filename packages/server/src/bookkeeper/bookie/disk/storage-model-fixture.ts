@@ -47,7 +47,7 @@ const steps = fc.array(
       }),
     },
   ),
-  { maxLength: 60 },
+  { maxLength: 60, size: "max" },
 );
 
 /** The state of a ledger as expected from the results that the storage has reported. */
