@@ -112,7 +112,10 @@ const MAPS = {
   },
   tenants: records(
     "tenants",
-    fc.record({ adminRoles: fc.uniqueArray(name, { maxLength: 2 }), allowedClusters: fc.constant(["standalone"]) }),
+    fc.record({
+      adminRoles: fc.uniqueArray(name, { minLength: 1, maxLength: 2 }),
+      allowedClusters: fc.constant(["standalone"]),
+    }),
     ["public", "pulsar"],
   ),
   "resource groups": records(

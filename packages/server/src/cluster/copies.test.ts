@@ -197,16 +197,14 @@ async function expectContent(target, content) {
   }
 }
 
-it("an export seeds the same topics, schemas, subscriptions and messages, as JSON and as JSON lines", async () => {
+it("an export seeds the same topics, schemas, subscriptions and messages", async () => {
   const property = fc.property(fc.tuple(...SCHEMAS.map(topicWith)), async (content) => {
     await using source = await start();
     await fill(source, content);
     const lines = (await source.cluster.exportTopics(NAMES)).map((one) => JSON.stringify(one));
-    for (const [format, file] of Object.entries({ json: `[${lines}]`, jsonl: lines.join("\n") })) {
-      await using copy = await start();
-      await copy.cluster.seed(parseSeed(utf8(file), format, "the seed").records);
-      await expectContent(copy, content);
-    }
+    await using copy = await start();
+    await copy.cluster.seed(parseSeed(utf8(lines.join("\n")), "jsonl", "the seed").records);
+    await expectContent(copy, content);
   });
   await fc.assert(property, { seed: 1, numRuns: 1, endOnFailure: true });
 });

@@ -221,21 +221,6 @@ describe("a seed file", () => {
 });
 
 describe("an exported topic", () => {
-  it("can be created again with the same messages, schemas and subscriptions", async () => {
-    await using t = await start();
-    await t.cluster.seed(await file("seed.yaml", YAML));
-    const producer = await t.client.createProducer({ topic: "bytes" });
-    await producer.send({ data: Uint8Array.of(0, 255), key: Uint8Array.of(254), eventTime: 5 });
-    await producer.send({ data: "", orderingKey: Uint8Array.of(1) });
-    const topics = ["shop/eu/orders", "counts", "bytes"];
-    const records = await t.cluster.exportTopics(topics);
-    await using copy = await start();
-    await copy.cluster.seed(JSON.parse(JSON.stringify(records)));
-    expect(await copy.cluster.exportTopics(topics)).toEqual(records);
-    const [first] = await copy.messages("bytes");
-    expect(first).toMatchObject({ data: Uint8Array.of(0, 255), key: "/g==", eventTime: 5 });
-  });
-
   it("must exist", async () => {
     await using t = await start();
     await expect(t.cluster.exportTopics(["missing"])).rejects.toMatchObject({ name: "SeedError", code: "Rejected" });

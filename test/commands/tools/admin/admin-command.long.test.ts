@@ -1,7 +1,10 @@
 import { startCluster } from "@pulsewire/server";
 import { expect, it } from "vitest";
 import type { Outcome } from "../../recordings/recorded.ts";
-import { checkIfRejected, comparable, crashes, NODE, outcomeOf, RUNS } from "./recorded-runs.ts";
+import { checkIfRejected, comparable, crashes, expectSameRequests, NODE, outcomeOf, RUNS } from "./recorded-runs.ts";
+
+it("sends the requests of pulsar-admin, and prints what it prints for the same answers", () =>
+  expectSameRequests(RUNS));
 
 /** Commands that print a policy or properties as they come. Any JSON object can be their answer. */
 const ANY_OBJECT = /^(?!schemas|tenants|clusters get )\S+ (get-|permissions|subscription-permission|remove-property)/;

@@ -273,11 +273,11 @@ function inAnyOrder(...levels) {
 }
 
 it.each([
-  ["the topic", ON, ANY, OFF],
-  ["the namespace", OFF, ON, ON],
-])("reads each policy as it was set or removed, and inherits the others, if %s turns them off", async (_, ...parts) => {
-  const levels = Object.keys(LEVELS);
-  const values = fc.record(Object.fromEntries(levels.map((level, i) => [level, policiesOf(level, parts[i])])));
+  ["the topic", { namespace: ON, global: ANY, local: OFF }],
+  ["the namespace", { namespace: OFF }],
+])("reads each policy as it was set or removed, and inherits the others, if %s turns them off", async (_, parts) => {
+  const levels = Object.keys(parts);
+  const values = fc.record(Object.fromEntries(levels.map((level) => [level, policiesOf(level, parts[level])])));
   const property = fc.property(values, inAnyOrder(...levels), async (given, order) => {
     const topic = `public/n${namespaces++}/t`;
     await admin.namespaces.create(namespaceOf(topic));

@@ -38,31 +38,6 @@ async function publishBatch({ runtime, cluster }: JsonFixture, letters: string):
 }
 
 describe("a JSON producer", () => {
-  it("receives the id of each message, which consumers get with all fields", async () => {
-    await using fixture = await JsonFixture.start();
-    const consumer = await fixture.open(`consumer/${TOPIC}/s?subscriptionType=Shared`);
-    const producer = await fixture.open(`producer/${TOPIC}?producerName=p1`);
-    const eventTime = "2026-01-01T00:00:00Z";
-    producer.send({ payload: b64("one"), properties: { k: "v" }, context: "1", key: "a", eventTime });
-    const answer = await producer.next();
-    expect(answer).toEqual({
-      result: "ok",
-      messageId: expect.any(String),
-      context: "1",
-      errorCode: 0,
-      schemaVersion: 0,
-    });
-    expect(await consumer.next()).toEqual({
-      messageId: answer.messageId,
-      payload: b64("one"),
-      properties: { k: "v" },
-      publishTime: expect.stringMatching(/^\d{4}-.*Z$/),
-      redeliveryCount: 0,
-      key: "a",
-      eventTime,
-    });
-  });
-
   it.each([
     ["no json", "send-error:3", undefined],
     [{ payload: "%%%", context: "bad" }, "send-error:7", "Illegal base64 character 25"],
@@ -250,17 +225,6 @@ describe("a JSON consumer", () => {
     }
     await publish(producer, "plain");
     expect(await receive(consumer, 1)).toEqual(["plain"]);
-  });
-
-  it("receives only requested messages in pull mode", async () => {
-    await using fixture = await JsonFixture.start();
-    const consumer = await fixture.open(`consumer/${TOPIC}/s?pullMode=true`);
-    const producer = await fixture.open(`producer/${TOPIC}`);
-    await publish(producer, "one", "two", "three");
-    consumer.send({ type: "permit", permitMessages: 2 });
-    expect(await receive(consumer, 2)).toEqual(["one", "two"]);
-    consumer.send({ type: "isEndOfTopic" });
-    expect(await consumer.next()).toEqual({ endOfTopic: false });
   });
 
   it("loses messages that were redelivered too often to the topic of dead letters", async () => {

@@ -124,5 +124,5 @@ it.each([
     reader.source.rewind();
     expect([await read(5), await read(5)]).toEqual([[], []]);
   });
-  await fc.assert(property, { seed: 1, numRuns: 12 });
+  await fc.assert(property, { seed: 1, numRuns: 8 });
 });

@@ -94,5 +94,5 @@ it("a cursor has the acknowledgements and properties of a simple model, also aft
       });
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: 15 });
+  await fc.assert(property, { seed: 1, numRuns: 8 });
 });

@@ -217,7 +217,11 @@ const FOUND: [number, Step[]][] = [
 ];
 
 /** Rejects unless a storage behaves like the model in `numRuns` sequences of steps. Default: a new seed. */
-export async function checkStorageModel(parameters: { numRuns: number; seed?: number }): Promise<void> {
+export async function checkStorageModel(parameters: {
+  numRuns: number;
+  seed?: number;
+  endOnFailure?: boolean;
+}): Promise<void> {
   await fc.assert(
     fc.property(fc.integer(), steps, async (seed, sequence) => {
       const run = new Run(seed);

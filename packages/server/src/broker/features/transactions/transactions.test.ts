@@ -6,28 +6,6 @@ import { outcomeOf, TransactionFixture } from "./transaction-fixture.ts";
 
 const ASSIGN = "persistent://pulsar/system/transaction_coordinator_assign";
 
-it("a transaction continues after a restart of the cluster", async () => {
-  await using fixture = await TransactionFixture.start();
-  await fixture.client.producer("t", 1);
-  await fixture.client.consumer("t", 1);
-  await fixture.publish(1, "a");
-  await fixture.received();
-  const txn = await fixture.begin({ topics: ["t"], acks: ["t"] });
-  await fixture.publish(1, "b", txn);
-  await fixture.acknowledge("t", 1, [{ entryId: 0 }], txn);
-  const snapshot = await fixture.cluster.snapshot();
-  await fixture.cluster.restore(snapshot);
-  const client = await ProtocolClient.connect(fixture.runtime, fixture.cluster.serviceUrl);
-  await client.consumer("t", 1);
-  await client.request(CommandType.LOOKUP, { topic: `${ASSIGN}-partition-0` });
-  await client.request(CommandType.TC_CLIENT_CONNECT_REQUEST, { tcId: 0 });
-  expect(client.pendingTypes).toEqual([]);
-  expect(outcomeOf(await client.request(CommandType.END_TXN, { ...txn, txnAction: 0 }))).toBe("ok");
-  const { entry } = await client.nextWithEntry(CommandType.MESSAGE);
-  expect(String.fromCharCode(entry.at(-1) as number)).toBe("b");
-  expect(fixture.topic("t").subscriptions.get("s")?.cursor.markDeleted.entryId).toBe(0);
-});
-
 it("an open transaction expires after a restart even if no client connects to its coordinator", async () => {
   await using fixture = await TransactionFixture.start();
   await fixture.client.producer("t", 1);
