@@ -82,10 +82,9 @@ export class MovedSettings {
     for (const own of this.all.filter(({ isRemoved, value }) => isRemoved && value !== undefined)) {
       await own.remove(this.source.admin, own.owner);
       own.value = undefined;
-      this.source.acted(
-        "a grant that is revoked during a move",
-        own.route.startsWith("perm") && own.answer === "accepted",
-      );
+      const isTopicGrant = own.route.startsWith("perm") && own.owner !== NAMESPACE;
+      const hasCopy = isTopicGrant && (await own.get(this.target.admin, own.owner)) !== undefined;
+      this.source.acted("a revoked grant on a topic", hasCopy);
     }
   }
 
