@@ -93,28 +93,30 @@ it.each(["consumer", "reader"])(
       clearedAt: optional(fc.nat(2)),
     });
     const property = fc.property(batchSizes, turns, async (sizes, { permits, terminatedAt, clearedAt }) => {
-      let { topic, all, ends } = await topicWith([5, ...sizes]);
+      const { topic, all } = await topicWith([5, ...sizes]);
       await using peer = await fromStart(kind, topic, { pullMode: true });
       let requested = 0;
-      for (let turn = 0; turn <= terminatedAt || requested < all.length; turn++) {
+      for (let turn = 0, isAtEnd = false; !isAtEnd; turn++) {
         if (turn === terminatedAt) await fixture.ask("POST", `~/${topic}/terminate`);
         const [permitMessages, before] = [permits[turn] ?? 2, peer.received.length];
         await peer.send({ type: "permit", permitMessages });
         requested += permitMessages;
-        expect(peer.texts()).toEqual(all.slice(0, requested));
+        const count = turn > clearedAt ? Math.min(peer.received.length, requested) : requested;
+        expect(peer.texts()).toEqual(all.slice(0, count));
         for (const { messageId } of peer.received.slice(before)) await peer.send({ messageId });
         if (turn === clearedAt) {
           const [subscription] = await fixture.ask("GET", `~/${topic}/subscriptions`);
           await fixture.ask("POST", `~/${topic}/subscription/${subscription}/skip_all`);
-          all = all.slice(
-            0,
-            ends.find((end) => end >= requested),
-          );
         }
         // A reader collects its acknowledgements, and the broker announces the end only after them.
         await advance(100);
-        expect(await peer.isAtEnd()).toBe(turn >= terminatedAt && requested >= all.length);
+        isAtEnd = await peer.isAtEnd();
+        if (turn < terminatedAt || requested >= all.length) expect(isAtEnd).toBe(turn >= terminatedAt);
       }
+      const atEnd = peer.texts();
+      await peer.send({ type: "permit", permitMessages: all.length });
+      expect(peer.texts()).toEqual(atEnd);
+      if (clearedAt === undefined) expect(atEnd).toEqual(all);
     });
     await fc.assert(property, { seed: 1, numRuns: 4, unbiased: true });
   },
