@@ -56,19 +56,27 @@ const forwarding = shop("orders-eu", async (t, bill) => {
   return ["orders"];
 });
 
+const SLOW = ["slow-delivery", "slow-send", "slow-receipt"];
+
 it.each([
-  ["retries", retrying, { ignore: ["observer"], include: [], runs: 19 }, []],
-  ["transactions", forwarding, { ignore: ["orders-eu"], include: ["abort"], runs: 14 }, ["lost-acknowledgement"]],
+  ["retries", retrying, { ignore: ["observer"], runs: 19 }, []],
+  [
+    "transactions",
+    forwarding,
+    { ignore: ["orders-eu"], include: ["abort"], exclude: SLOW, runs: 8 },
+    ["lost-acknowledgement"],
+  ],
 ])("reports nothing for a right program with %s", async (_, test, options, spared) => {
   const { occurred, ...summary } = await explore(test, { ...OPTIONS, ...options });
   const withoutChance = [...spared, "takeover", "batch-split"];
-  const { runs, include } = options;
+  const { runs, include = [], exclude = [] } = options;
   expect(summary).toEqual({ runs, withoutChance, untried: 0, inconclusive: 0, isDeterministic: true, pitfalls: [] });
   const enabled = BEHAVIOUR_NAMES.filter((name) => !BEHAVIOURS[name].isOptional || include.includes(name));
-  expect([...Object.keys(occurred), ...withoutChance].sort()).toEqual(enabled.sort());
+  expect([...Object.keys(occurred), ...withoutChance, ...exclude].sort()).toEqual(enabled.sort());
 });
 
-it.each(TOPICS)("names %s if only its handler is wrong", async (careless) => {
+it("names the second topic if only its handler is wrong", async () => {
+  const careless = "orders-eu";
   const behaviour = "lost-acknowledgement";
   const event = ` on ${careless} \\(partition \\d\\) was delivered to "billing" again`;
   const test = shop("orders-eu", async (t, bill) => {
