@@ -222,7 +222,10 @@ export class BatchWorkers extends Scheduler<BatchWork> {
       if (!isExpired || batch.awaitsClose || first.awaitsTransaction) return { error, isExpired, isAlone };
       const waitMs = Math.max(LATE_MS_MAX, negativeAckDelayMs(this.parts.options, first.failures));
       const returned = this.followLate(first, result, waitMs);
-      // A timeout is no rollback, so the halves wait for the call. If it knew nothing of its limit, its return is a success.
+      // The halves of a batch wait for its late call, because a timeout undoes nothing:
+      // 1. The call exceeds its time limit, and goes on.
+      // 2. If the halves started now, they would write the same messages a second time.
+      // 3. The call returns. If it knew nothing of its limit, that is a success, and the halves are not needed.
       const hasSucceeded = !isAlone && (await returned) && !call.mayHaveGivenUp;
       return hasSucceeded ? undefined : { error, isExpired, isAlone };
     } finally {

@@ -31,7 +31,8 @@ export class DelayedMessages {
     const nowMs = parts.context.runtime.clock.now();
     const delayMs = remainingDelayMs(message, nowMs);
     const dateMs = publishTime - nowMs > CLOCKS_APART_MS ? nowMs + delayMs : deliverAtTime;
-    // A message that is due still follows earlier ones whose timer is late.
+    // An earlier message can be due while its timer has yet to fire. If this message went straight to the receiver queue, it
+    // would overtake that one, so it waits for the same timer.
     return delayMs > 0 || scheduled.firstDueMs <= Math.min(dateMs, nowMs) ? dateMs : undefined;
   }
 

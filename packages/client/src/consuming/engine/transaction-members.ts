@@ -45,7 +45,10 @@ export class TransactionMembers {
           members.map(({ place }) => place),
           cumulative,
         );
-        // Another consumer can have got the messages before the broker had this acknowledgement, and Pulsar may accept both.
+        // An acknowledgement from before a lost attachment counts as rejected, even if it has succeeded:
+        // 1. This consumer sends the acknowledgement, and loses its attachment.
+        // 2. The broker gives the messages to another consumer, which acknowledges them in its own transaction.
+        // 3. Pulsar may accept both acknowledgements, and both transactions would commit a result.
         const takenBack = this.#loans.lentFrom === lentFrom ? undefined : takenBackError(topic);
         for (const { place, loan } of members) {
           if (errors.has(place)) continue;
@@ -70,7 +73,8 @@ export class TransactionMembers {
   #onRefused({ place, loan }: Member, pending: Pending, error: PulsarError): void {
     const { transaction, cumulative, rewinds } = pending;
     if (loan?.stage !== "transaction" || loan.pending?.transaction !== transaction) return;
-    // Another attempt is useless if an earlier one has acknowledged the message, although its result was lost.
+    // An earlier transaction commits, but its answer is lost, so the message gets another attempt. The broker then rejects
+    // the second acknowledgement as "already acked". The message is done, and further attempts would fail in the same way.
     const isGone = !cumulative && /already acked/.test(error.message);
     // An operator can have skipped only the first chunks.
     if (isGone && place.chunks !== undefined) this.#loans.partition.acknowledger.repeat(place);
@@ -96,7 +100,8 @@ export class TransactionMembers {
     this.#members.get(transaction)?.push(loan);
     loans.unqueue(loan);
     loan.pending = pending;
-    // Only a delivery after this point can be the one that an abort causes.
+    // The broker can have repeated the message during the attempt, for example after a reconnection. If the transaction
+    // aborts later, that earlier delivery must not be taken for the one that the abort causes, so the loan forgets it here.
     if (isDelivery(loan.place)) loan.link(loan.place);
     loans.enter(loan, "transaction");
     return loan;
@@ -141,7 +146,10 @@ export class TransactionMembers {
     const loans = this.#loans;
     loan.pending = pending;
     if (pending.rewinds && loans.canRedeliver) {
-      // The next cumulative acknowledgement would include this message and those before it.
+      // The consumer accepts no further entries until the broker has started again. Otherwise:
+      // 1. A transaction acknowledges up to this message, and aborts.
+      // 2. The application receives a later message, and acknowledges it cumulatively.
+      // 3. That includes this message and those before it, whose work has been undone.
       loans.rewinding.add(loan);
       loans.partition.redelivery.suspend();
     } else if (!loan.isRepeated && outcome === "unknown") {

@@ -81,7 +81,8 @@ export class TopicEnd {
       options.isReader && mark.life === consumer.life
         ? await this.#arrives(end)
         : this.#isQueued(end) || place.hasMore(end.last, end.markDelete);
-    // The consumer has left the topic that answered. Ask the new one.
+    // While the answer was on its way, the consumer can have moved to another cluster, or to a new topic of the same name.
+    // The answer then describes the old topic, so the consumer asks the new one.
     if (mark.life !== consumer.life) {
       marks?.delete(this);
       return this.hasMessageAvailable(marks);

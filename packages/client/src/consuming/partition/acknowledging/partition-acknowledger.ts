@@ -74,7 +74,10 @@ export class PartitionAcknowledger {
     await consumer.whenAttached();
     if (consumer.isMigrated) throw migratedError(topic);
     if (consumer.life !== life) throw switchedError();
-    // After an abort, the broker redelivers the messages whose acknowledgements it has not received.
+    // Ordinary acknowledgements go first. Otherwise:
+    // 1. The application acknowledges message 1, which waits for its group.
+    // 2. A transaction acknowledges message 2, and aborts.
+    // 3. The broker redelivers all that it takes for unacknowledged, which includes message 1.
     acks.flush();
     const errors = await requests.send(transaction, places, cumulative);
     for (const place of places) if (!errors.has(place)) consumer.observer.acknowledged(place, cumulative, true);

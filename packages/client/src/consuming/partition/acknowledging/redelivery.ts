@@ -47,7 +47,10 @@ export class Redelivery {
   /** Returns whether an entry has to be dropped, because the broker delivers it again or has delivered it before. */
   isSurplus(command: CommandMessage): boolean {
     if (this.#isSuspended || (command.consumerEpoch ?? this.epoch) < this.epoch) return true;
-    // Without epochs, an entry that was on its way would count as the redelivery, and stay ahead of earlier ones.
+    // Repeats can be dropped only if the broker sends epochs. Without them:
+    // 1. The client requests all messages again while an entry is on its way.
+    // 2. That entry arrives, and looks like the first one of the redelivery.
+    // 3. Its real redelivery would be dropped as a repeat, so it would stay ahead of the earlier entries.
     return command.consumerEpoch !== undefined && !this.followsAborts && this.#arrived?.isRepeat(command) === true;
   }
 

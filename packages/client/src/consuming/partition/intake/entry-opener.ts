@@ -123,7 +123,8 @@ export class EntryOpener {
     this.#current = undefined;
     this.#clearings++;
     this.#wait.clear();
-    // Clear the gate first. Otherwise the freed memory would open it for a dropped entry.
+    // The gate is cleared before the chunks. Clearing the chunks frees memory, and the gate would use that memory at once to
+    // let a waiting entry pass, although this method has dropped that entry.
     this.#parts.gate.clear();
     this.#chunks.clear();
     for (let entry = this.#next(); entry !== undefined; entry = this.#next()) messages += permitsOf(entry);
@@ -174,7 +175,8 @@ export class EntryOpener {
     } catch (error) {
       if (this.#current === entry) this.#parts.delivery.onFailed(entry, error);
     }
-    // Stop if the opener has been cleared in the meantime. It may already be opening other entries.
+    // While this entry was being opened, `clear` can have dropped it, and an entry of the next attachment can have started.
+    // That entry now drives the queue. A second loop here would open entries beside it, and deliver them out of order.
     if (this.#current !== entry) return;
     this.#current = undefined;
     while (this.#current === undefined) {
@@ -204,7 +206,8 @@ export class EntryOpener {
     }
     if (!isThenable(plain)) return this.#assemble(entry, plain);
     return plain.then(
-      // Drop the chunk if `clear` was called in the meantime, so that it does not mix with later chunks.
+      // While the chunk was being decrypted, `clear` can have dropped it, and the broker can have begun to send its message
+      // again. The old chunk would then join the new ones out of order.
       (bytes) => (this.#current === entry ? this.#assemble(entry, bytes) : undefined),
       (error) => this.#undecryptable(entry, error),
     );

@@ -220,7 +220,10 @@ class Check {
       const { last } = await this.#look(EARLIEST);
       if (compareEntries(last, witness) === 0 && last.batchSize === start.id.batchSize) return SAME;
     }
-    // Read the witness before the head. Otherwise, trimming in between would look like another topic.
+    // The check reads the witness before the head. In the other order:
+    // 1. The head is before the witness.
+    // 2. The broker trims the ledger of the witness.
+    // 3. The witness is missing although earlier entries seem to exist, which looks like another topic.
     const there = await this.#look({ ledgerId, entryId }, { awaits: "last" });
     const compared = compareWith(witness, there.first);
     if (compared !== undefined) return compared;
@@ -238,7 +241,8 @@ class Check {
     if (compareEntries(end, witness) < 0) return REPLACED;
     // Brokers remove entries only from the head, so a topic with earlier entries must have the witness too.
     if (fingerprint === undefined) {
-      // Another topic can have reached the witness's id only after the first look.
+      // A topic of the same name can have been shorter than the witness at the first look, and have grown past it since. Its
+      // end then no longer gives it away, so a second look compares the entry that it has written with that id.
       const hasGrown = there.first === undefined && compareEntries(there.last, lastAtEnd) < 0;
       const later = hasGrown ? await this.#look({ ledgerId, entryId }, { awaits: "last" }) : undefined;
       const comparedLater = compareWith(witness, later?.first);

@@ -228,7 +228,8 @@ export class ReaderGuard {
     const { wire, place } = this.#parts;
     const { jumps } = this;
     const hasWatched = context.runtime.clock.now() - this.#unloadedAtMs <= UNLOAD_MS_MAX;
-    // A consumer can share its subscription, so its acknowledgements have to wait for the result.
+    // A consumer starts only after the check. If it acknowledged a message first and the check then failed, the other consumers
+    // of its subscription would have lost that message too. A reader has its subscription to itself.
     if (options.isReader) begin();
     const own = options.isReader ? await this.#receiveWitness(witness, first) : undefined;
     const answer = await checkPosition(this.#scope, connection, { start, witness, own, hasWatched });

@@ -111,7 +111,10 @@ export class Seeker {
       place.onSought(position, detachment !== undefined);
       consumer.onMoved(detachment === undefined);
     } else if (detachment !== undefined) this.#parts.onInterrupted();
-    // The broker would continue after the dropped entries.
+    // Only a new attachment brings back the entries that were dropped for the seek:
+    // 1. Entries arrive while the seek is under way, and the client drops them.
+    // 2. The seek fails, and the broker keeps the attachment.
+    // 3. The broker would continue after the dropped entries.
     else if (this.#hasDropped) void consumer.reattach("the seek has failed");
     if (detachment?.migratedToUrl !== undefined) consumer.onMigrated();
     if (detachment !== undefined) attachment.detached(detachment, true);

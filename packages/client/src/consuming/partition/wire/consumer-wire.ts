@@ -55,7 +55,8 @@ export class ConsumerWire {
       }));
     } catch (error) {
       connection.detachConsumer(consumerId);
-      // Close the consumer that the broker may have created. Otherwise the broker would reject the next attempt.
+      // The request can time out here and succeed at the broker afterwards. The broker would then reject the next attempt,
+      // because it already has this consumer, so the client closes it.
       if (toPulsarError(error).code === "Timeout") void this.close(connection);
       throw error;
     }
