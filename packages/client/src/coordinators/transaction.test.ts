@@ -301,6 +301,21 @@ describe("a coordinator that is slow to add a topic", () => {
     expect([await Promise.all(sends), texts().join("")]).toEqual([Array(5).fill("resolved"), "abcde"]);
   });
 
+  it.each([90, 1090])("leaves a silent broker the whole grace after an answer at %i ms", async (answerMs) => {
+    const { broker, producer, transaction, clock, answers } = await startSlow({
+      maxPendingMessages: 2,
+      queueFullGraceMs: 100,
+    });
+    broker.autoReceipts = false;
+    const [, , waiting] = [..."abc"].map((data) => outcome(producer.send({ data, transaction })));
+    await clock.advance(answerMs);
+    answers[0]();
+    await clock.advance(90);
+    expect(await isSettled(waiting)).toBe(false);
+    await clock.advance(20);
+    expect([await isSettled(waiting), await waiting]).toEqual([true, "ProducerQueueIsFull"]);
+  });
+
   it("holds up a close for only three seconds, and does not count as a stalled broker", async () => {
     const { producer, transaction, clock, texts } = await startSlow({ sendTimeoutMs: 0 });
     const failed = outcome(producer.send({ data: "late", transaction }));

@@ -1,10 +1,4 @@
-import type { Clock, Timer } from "@pulsewire/runtime";
-
-/**
- * Number of checks in a row that must find no progress. One long timer would not do: a long loop of sends keeps the
- * event loop busy, the timer fires right after it, and the receipts are still unread in the socket.
- */
-const CHECKS = 10;
+import { type Clock, TimeLimit } from "@pulsewire/runtime";
 
 export interface BurstWatchOptions {
   readonly clock: Clock;
@@ -18,39 +12,32 @@ export interface BurstWatchOptions {
 
 /** Tells a burst of sends from an outage. In a burst, the broker keeps confirming messages, so sends can wait for room. */
 export class BurstWatch {
-  readonly #options: BurstWatchOptions;
-  #ticker: Timer | undefined;
-  #checksWithoutProgress = 0;
-
-  constructor(options: BurstWatchOptions) {
-    this.#options = options;
-  }
-
   /** Whether sends without room must be rejected until the broker confirms a message again. */
-  get isStalled(): boolean {
-    return this.#checksWithoutProgress >= CHECKS;
+  isStalled = false;
+  readonly #grace: TimeLimit;
+  #progressMs = 0;
+
+  constructor({ clock, graceMs, isExcused, onStalled }: BurstWatchOptions) {
+    this.#grace = new TimeLimit(clock, graceMs, () => {
+      if (isExcused()) this.#progressMs = this.#grace.nowMs();
+      this.isStalled = this.#grace.endsWaitOf(this.#progressMs);
+      if (this.isStalled) onStalled();
+    });
   }
 
   /** Called when a send begins to wait. */
   onWait(): void {
-    const { clock, graceMs } = this.#options;
-    this.#ticker ??= clock.setTicker(Math.ceil(graceMs / CHECKS), this.#check, { startsWaits: true });
+    if (!this.#grace.isRunning) this.#progressMs = this.#grace.add();
   }
 
+  /** Called when an entry has left the queue, and when an excuse ends. */
   onProgress(): void {
-    this.#checksWithoutProgress = 0;
+    this.isStalled = false;
+    if (this.#grace.isRunning) this.#progressMs = this.#grace.nowMs();
   }
 
   /** Called when no send waits any more. */
   stop(): void {
-    this.#ticker?.cancel();
-    this.#ticker = undefined;
+    this.#grace.cancel();
   }
-
-  readonly #check = (): void => {
-    if (!this.#options.isExcused()) this.#checksWithoutProgress++;
-    if (!this.isStalled) return;
-    this.stop();
-    this.#options.onStalled();
-  };
 }
