@@ -1,16 +1,15 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { availableParallelism } from "node:os";
+import { startProgram } from "../support/program.ts";
 
 // Linux divides a processor between sessions first, so the loop lowers the priority of its own session too. It also
 // yields, because a thread that wakes up could otherwise wait for the next tick of the scheduler.
 const LOOP = `
-import os, pathlib, sys
+import os, pathlib
 os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
 session = pathlib.Path("/proc/self/autogroup")
 if session.exists(): session.write_text("19")
 os.write(1, b"started")
-while os.getppid() == int(sys.argv[1]): os.sched_yield()
+while True: os.sched_yield()
 `;
 
 /**
@@ -21,13 +20,8 @@ while os.getppid() == int(sys.argv[1]): os.sched_yield()
  */
 export async function keepProcessorsAwake(): Promise<void> {
   for (let count = 0; count < availableParallelism(); count++) {
-    const loop = spawn("python3", ["-c", LOOP, `${process.pid}`], {
-      detached: true,
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    const failure = once(loop, "close").then(() => Promise.reject(new Error("cannot run a loop at idle priority")));
-    await Promise.race([once(loop.stdout, "data"), failure]);
-    loop.stdout.destroy();
+    const loop = startProgram("python3", ["-c", LOOP]);
+    await loop.printed(/started/);
     loop.unref();
   }
 }

@@ -1,14 +1,14 @@
-import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { mkdtemp, open, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { root } from "../support/bundle.ts";
+import { runSync } from "../support/program.ts";
 
 const WRITE_BYTES = 32 * 1024 * 1024;
 
 /** Writes the page cache to disk, so that the data of one measurement does not slow down the next. */
 export function settleDisk(): void {
-  execFileSync("sync");
+  runSync("sync", []);
 }
 
 /** Measures the bytes per second that two writers store durably, as a journal and an entry log do. */

@@ -1,4 +1,4 @@
-import { spawnSync } from "node:child_process";
+import { runSync } from "../support/program.ts";
 
 /** CPU time in ms. Other programs affect it less than the time on the clock. */
 export interface ImportTime {
@@ -16,9 +16,7 @@ export function importTime(module: string, rounds: number, cwd: string): ImportT
       console.log(JSON.stringify([used.user + used.system, start.user + start.system]));
     });`;
   const times = Array.from({ length: rounds }, () => {
-    const { stdout, stderr } = spawnSync(process.execPath, ["-e", program], { cwd, encoding: "utf8" });
-    if (stdout === "") throw new Error(`cannot import ${module}: ${stderr}`);
-    return JSON.parse(stdout) as [number, number];
+    return JSON.parse(runSync(process.execPath, ["-e", program], { cwd })) as [number, number];
   });
   const shortest = (index: 0 | 1): number => Math.min(...times.map((time) => time[index])) / 1000;
   return { importMs: shortest(0), startMs: shortest(1) };

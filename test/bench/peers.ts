@@ -28,11 +28,11 @@ export interface PeerProcess extends AsyncDisposable {
   run(): Promise<PeerLine>;
 }
 
-export function peerProcess({ name, command }: Peer, workload: readonly string[]): PeerProcess {
+export function peerProcess({ command }: Peer, workload: readonly string[]): PeerProcess {
   let dialogue: Dialogue<PeerLine> | undefined;
   return {
     run() {
-      if (dialogue === undefined) dialogue = startDialogue(name, [...command, ...workload]);
+      if (dialogue === undefined) dialogue = startDialogue([...command, ...workload]);
       else dialogue.say("");
       return dialogue.answer();
     },

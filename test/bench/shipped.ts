@@ -1,6 +1,6 @@
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { root } from "../support/bundle.ts";
+import { runSync } from "../support/program.ts";
 import { serve } from "./program.ts";
 import type { BenchServer } from "./servers.ts";
 
@@ -8,7 +8,7 @@ export const shippedFile = (name: string, file: string): string => join(root, "p
 
 export function buildPackages(): void {
   for (const name of ["client", "server"]) {
-    execFileSync(process.execPath, [join(root, "scripts", "package.mjs")], { cwd: join(root, "packages", name) });
+    runSync(process.execPath, [join(root, "scripts", "package.mjs")], { cwd: join(root, "packages", name) });
   }
 }
 

@@ -1,6 +1,6 @@
 // Runs the shell blocks of the manual with their own ports, each page in a network namespace that has only loopback.
 // PULSAR_ADMIN=PATH selects the real `pulsar-admin`. Otherwise `pulsewire admin` takes its place where it can.
-import { spawnSync } from "node:child_process";
+
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -8,11 +8,12 @@ import { describe, expect, it } from "vitest";
 import { root } from "../support/bundle.ts";
 import { CLI_COMMAND } from "../support/cli-program.ts";
 import { outputOf } from "../support/process.ts";
+import { trySync } from "../support/program.ts";
 import { OTHER_HOST, SESSIONS, type Session } from "./shell-sessions.ts";
 
 /** When the first process of these namespaces ends, the system ends the servers that it has started. */
 const NAMESPACES = ["--map-root-user", "--net", "--pid", "--fork", "--kill-child"];
-const hasNamespaces = process.env.CI === "true" || spawnSync("unshare", [...NAMESPACES, "true"]).status === 0;
+const hasNamespaces = process.env.CI === "true" || trySync("unshare", [...NAMESPACES, "true"]) !== undefined;
 const realAdmin = process.env.PULSAR_ADMIN ? resolve(process.env.PULSAR_ADMIN) : undefined;
 
 /** `start` runs a server in the background and prints its first output. `stop` ends the last one. */

@@ -1,23 +1,19 @@
 // Stops the workers of the examples while they start.
+
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import { text } from "node:stream/consumers";
 import { startCluster } from "@pulsewire/server";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { spawnBound } from "../support/bound-process.ts";
 import { root } from "../support/bundle.ts";
+import { startProgram } from "../support/program.ts";
 
 describe.each(["start/src/worker.ts", "shop/src/worker.ts", "service/src/main.ts"])("examples/%s", (file) => {
   function start(url: string) {
     const env = { PULSEWIRE_URL: url, PULSAR_URL: url, PORT: "0" };
-    const child = spawnBound(process.execPath, ["--conditions=source", `examples/${file}`], {
-      cwd: root,
-      env,
-      errors: "pipe",
-    });
-    onTestFinished(() => void child.kill("SIGKILL"));
-    const ended = Promise.all([once(child, "exit"), text(child.stderr as NodeJS.ReadableStream)]);
-    return { child, ended: ended.then(([[code], errors]) => ({ code, errors })) };
+    const args = ["--conditions=source", `examples/${file}`];
+    const worker = startProgram(process.execPath, args, { cwd: root, env, errors: "pipe" });
+    onTestFinished(() => worker[Symbol.asyncDispose]());
+    return worker;
   }
 
   it.skipIf(process.platform === "win32").each(["is silent", "hangs up"])(
@@ -25,18 +21,15 @@ describe.each(["start/src/worker.ts", "shop/src/worker.ts", "service/src/main.ts
     async (way) => {
       await using broker = createServer((socket) => (way === "is silent" ? socket.resume() : socket.destroy()));
       await once(broker.listen(0, "127.0.0.1"), "listening");
-      const { child, ended } = start(`pulsar://127.0.0.1:${(broker.address() as AddressInfo).port}`);
+      const worker = start(`pulsar://127.0.0.1:${(broker.address() as AddressInfo).port}`);
       await once(broker, "connection");
-      child.kill("SIGTERM");
-      expect(await ended).toMatchObject({ code: 0 });
+      expect(await worker.stop(), worker.stderr).toBe(0);
     },
   );
 
   it("fails if it cannot subscribe", async () => {
     await using cluster = await startCluster({ settings: { allowAutoTopicCreation: false } });
-    expect(await start(cluster.serviceUrl).ended).toEqual({
-      code: 1,
-      errors: expect.stringContaining("TopicNotFound"),
-    });
+    const worker = start(cluster.serviceUrl);
+    expect([await worker.exit, worker.stderr]).toEqual([1, expect.stringContaining("TopicNotFound")]);
   });
 });

@@ -1,14 +1,14 @@
 // Runs the command in real shells: the examples of its guide, and its completion.
-import { execFile, spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify, stripVTControlCharacters } from "node:util";
+import { stripVTControlCharacters } from "node:util";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { type Cluster, startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { pathWithCli } from "../support/cli-program.ts";
+import { onlyVariables, startProgram, trySync } from "../support/program.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 let folder: string;
@@ -19,7 +19,7 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "pulsewire-terminal-"));
   cluster = await startCluster();
   const urls = { PULSEWIRE_URL: cluster.serviceUrl, PULSEWIRE_ADMIN_URL: cluster.adminUrl };
-  env = { PATH: pathWithCli(folder), HOME: folder, TERM: "xterm", LANG: "C.UTF-8", ...urls };
+  env = onlyVariables({ PATH: pathWithCli(folder), HOME: folder, TERM: "xterm", LANG: "C.UTF-8", ...urls });
 });
 
 afterAll(async () => {
@@ -38,42 +38,38 @@ it("the commands of the guide succeed in their order", { timeout: 180_000 }, asy
     .replaceAll("pulsar://pulsar.example.com:6650", cluster.serviceUrl)
     .replaceAll("http://pulsar.example.com:8080", cluster.adminUrl);
   expect(script).not.toMatch(/example\.com|localhost/);
-  const running = promisify(execFile)("bash", ["-exo", "pipefail", "-c", script], { cwd: folder, env });
-  running.child.stdin?.end();
-  expect((await running).stdout).toContain("No consumer is connected to billing");
+  const running = startProgram("bash", ["-exo", "pipefail", "-c", script], { cwd: folder, env, errors: "pipe" });
+  expect(await running.result()).toContain("No consumer is connected to billing");
 });
 
 /** Types lines into a shell on a terminal. `type` resolves with what the shell prints until its next prompt. */
 async function terminal(shell: string): Promise<{ type(keys: string): Promise<string> } & AsyncDisposable> {
-  const child = spawn("script", ["-qfec", `stty cols 200 rows 50; exec ${shell}`, "/dev/null"], { cwd: folder, env });
-  let output = "";
-  child.stdout.on("data", (chunk: Buffer) => {
-    output += chunk;
-  });
+  const args = ["-qfec", `stty cols 200 rows 50; exec ${shell}`, "/dev/null"];
+  const child = startProgram("script", args, { cwd: folder, env, input: "pipe" });
   let count = 0;
   const type = async (keys: string): Promise<string> => {
-    output = "";
+    const start = child.stdout.length;
+    const output = (): string => child.stdout.slice(start);
     // The quotes keep the echo of the keys from looking like the output.
-    child.stdin.write(`${keys}; echo "done"${++count}\n`);
+    child.say(`${keys}; echo "done"${++count}`);
     await expect
-      .poll(() => stripVTControlCharacters(output), { interval: 10 })
+      .poll(() => stripVTControlCharacters(output()), { interval: 10 })
       .toMatch(new RegExp(`done${count}\\s.*ready>`, "s"));
-    return output;
+    return output();
   };
   const shellPid = Number(/pid:(\d+)/.exec(await type("PS1='ready> '; echo pid:$$"))?.[1]);
   return {
     type,
     async [Symbol.asyncDispose]() {
-      const closed = once(child, "close");
       // `script` ends after its shell. A shell that outlived it would write its history while the folder is removed.
       process.kill(shellPid, "SIGKILL");
-      await closed;
+      await child.exit;
     },
   };
 }
 
 const has = (program: string): boolean =>
-  process.platform === "linux" && (process.env.CI === "true" || spawnSync(program, ["--version"]).status === 0);
+  process.platform === "linux" && (process.env.CI === "true" || trySync(program, ["--version"]) !== undefined);
 
 describe.runIf(has("script"))("on a terminal", () => {
   beforeAll(async () => {
@@ -81,7 +77,7 @@ describe.runIf(has("script"))("on a terminal", () => {
     await admin.topics.createPartitioned("zebras", 2);
     await admin.topics.create("zeb $(false)");
     await admin.topics.create("yaks");
-    await promisify(execFile)("pulsewire", ["context", "add", "staging", "--admin-url", cluster.adminUrl], { env });
+    await startProgram("pulsewire", ["context", "add", "staging", "--admin-url", cluster.adminUrl], { env }).result();
     writeFileSync(join(folder, "unique.token"), "");
   });
 

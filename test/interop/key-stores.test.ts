@@ -1,5 +1,5 @@
 // Starts the server with key stores that Java's keytool and OpenSSL have written.
-import { execFileSync } from "node:child_process";
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,13 +7,14 @@ import { PulsarAdmin } from "@pulsewire/client/admin";
 import { startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { parseCommandLine } from "../../packages/server/src/cli/options.ts";
+import { runSync } from "../support/program.ts";
 
 const PASSWORD = "changeit";
 const folder = mkdtempSync(join(tmpdir(), "pulsewire-stores-"));
 const text = (name: string): string => readFileSync(join(folder, name), "utf8");
 const run = (line: string): void => {
   const [program = "", ...args] = line.split(" ");
-  execFileSync(program, args, { cwd: folder, stdio: "pipe" });
+  runSync(program, args, { cwd: folder });
 };
 const keytool = (line: string): void => run(`keytool -J-XX:TieredStopAtLevel=1 -noprompt ${line}`);
 

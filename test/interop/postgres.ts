@@ -1,13 +1,9 @@
-import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { createInterface } from "node:readline";
-import type { Readable } from "node:stream";
-import { spawnBound } from "../support/bound-process.ts";
+import { runSync, startProgram } from "../support/program.ts";
 import { freePort } from "../support/real-broker.ts";
 
 /** A PostgreSQL server on loopback. Disposing of it deletes its data. */
@@ -43,7 +39,7 @@ function commandOf(program: string, args: readonly string[]): Command {
 
 function programFolder(): string {
   try {
-    return execFileSync("pg_config", ["--bindir"], { encoding: "utf8" }).trim();
+    return runSync("pg_config", ["--bindir"]).trim();
   } catch (cause) {
     throw new Error("This test needs PostgreSQL and its pg_config. On Debian, install the package postgresql.", {
       cause,
@@ -53,22 +49,11 @@ function programFolder(): string {
 
 /** Runs a server in a folder. Resolves, once it logs a line that matches `ready`, with its controls. */
 async function serve(folder: string, command: Command, ready: RegExp): Promise<Server> {
-  const child = spawnBound(...command, { cwd: folder, output: "ignore", errors: "pipe" });
-  const closed = once(child, "close");
-  await new Promise<void>((isReady, reject) => {
-    let recent: string[] = [];
-    createInterface({ input: child.stderr as Readable }).on("line", (line) => {
-      recent = [...recent.slice(-4), line];
-      if (ready.test(line)) isReady();
-    });
-    closed.then(() => reject(new Error(`${command.flat().join(" ")} did not start: ${recent.join("\n")}`)), reject);
-  });
+  const server = startProgram(...command, { cwd: folder, output: "ignore", errors: "pipe" });
+  await server.printed(ready);
   return {
-    reload: () => void child.kill("SIGHUP"),
-    async end(signal) {
-      child.kill(signal);
-      await closed;
-    },
+    reload: () => void process.kill(server.pid, "SIGHUP"),
+    end: async (signal) => void (await server.stop(signal)),
   };
 }
 
@@ -103,8 +88,8 @@ async function start(password: string, createData: Command): Promise<Postgres> {
   };
   try {
     await writeFile(join(folder, "password"), password);
-    if (IS_ROOT) execFileSync("chown", ["-R", "postgres", folder]);
-    execFileSync(...createData, { cwd: folder });
+    if (IS_ROOT) runSync("chown", ["-R", "postgres", folder]);
+    runSync(...createData, { cwd: folder });
     await postgres.start();
     return postgres;
   } catch (error) {
@@ -144,7 +129,7 @@ export async function startPooler(first: Postgres): Promise<Pooler> {
   };
   await configure(first);
   await writeFile(join(folder, "users"), `"${url.username}" "${url.password}"\n`);
-  if (IS_ROOT) execFileSync("chown", ["-R", "postgres", folder]);
+  if (IS_ROOT) runSync("chown", ["-R", "postgres", folder]);
   const pooler = await serve(folder, commandOf(PGBOUNCER, ["pgbouncer.ini"]), /process up/);
   return {
     url: url.href,

@@ -1,10 +1,9 @@
-import { once } from "node:events";
 import { cpSync, existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "vitest";
-import { spawnBound } from "../support/bound-process.ts";
 import { root } from "../support/bundle.ts";
 import { outputOf } from "../support/process.ts";
+import { startProgram } from "../support/program.ts";
 import { runsAll } from "../support/suite-options.ts";
 import { newProject, run } from "./kit.ts";
 
@@ -24,20 +23,10 @@ export function copyRepository(): string {
 /** Runs `npm start` until it has sent its message, and resolves with its output. */
 async function start(clone: string): Promise<string> {
   const args = ["start", "--", "--port", "0", "--http-port", "0"];
-  const npm = spawnBound("npm", args, { cwd: clone, env: { NODE_ENV: undefined }, errors: "pipe" });
-  let output = "";
-  let isReady = false;
-  const keep = (chunk: Buffer): void => {
-    output += chunk.toString();
-    if (isReady || !output.includes("Sent and received")) return;
-    isReady = true;
-    process.kill(-(npm.pid as number), "SIGINT");
-  };
-  npm.stdout?.on("data", keep);
-  npm.stderr?.on("data", keep);
-  await once(npm, "close");
-  if (!isReady) throw new Error(output);
-  return output;
+  const npm = startProgram("npm", args, { cwd: clone, env: { NODE_ENV: undefined }, errors: "pipe" });
+  await npm.printed(/Sent and received/);
+  await npm.stopGroup("SIGINT");
+  return npm.output;
 }
 
 export function testClone(): void {

@@ -1,9 +1,9 @@
-import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { outputOf } from "../support/process.ts";
+import { runSync } from "../support/program.ts";
 import { tarballOf } from "../support/tarballs.ts";
 
 /** The folder of the project in which the packed packages are installed. */
@@ -66,7 +66,7 @@ export async function fromCondaForge(...specifiers: string[]): Promise<string> {
 
 /** Runs a short command and returns its standard output. */
 export function run(command: string, args: readonly string[], cwd: string): string {
-  return execFileSync(command, args, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
+  return runSync(command, args, { cwd });
 }
 
 /** Installs packages that only these tests need. */

@@ -1,5 +1,4 @@
-import { spawn } from "node:child_process";
-import { createInterface } from "node:readline";
+import { startProgram } from "../support/program.ts";
 import { exitCodeOf } from "../support/run-arguments.ts";
 import type { AllowanceCounts } from "./allowance-counter.ts";
 import { type ClientSeedResult, runClientSeed } from "./clients/run-client-seed.ts";
@@ -130,7 +129,7 @@ async function play(what: What, seed: number, given: Options): Promise<Outcome> 
 }
 
 /** Runs some of the seeds in another process and prints its output. Returns the number of passed and failed seeds. */
-function playElsewhere(
+async function playElsewhere(
   given: Options,
   seed: number,
   seeds: number,
@@ -141,18 +140,15 @@ function playElsewhere(
   if (given.what !== undefined) args.push("--of", given.what);
   if (given.storage !== undefined) args.push("--storage", given.storage);
   for (const flag of ["stop", "trace", "quiet"] as const) if (given[flag]) args.push(`--${flag}`);
-  const stdio = ["ignore", "pipe", "inherit"] as const;
-  const child = spawn(process.execPath, [...process.execArgv, process.argv[1] as string, ...args], {
-    stdio: [...stdio],
-  });
   // If the process ends without a summary, all of its seeds have failed.
   let sum: [number, number] = [0, given.durationMs === undefined ? seeds * (given.what === undefined ? 2 : 1) : 1];
-  createInterface({ input: child.stdout as NodeJS.ReadableStream }).on("line", (line) => {
+  const output = (line: string): void => {
     const found = /^(\d+) passed, (\d+) failed$/.exec(line);
     if (found === null && !totals.addLine(line)) console.log(line);
     if (found !== null) sum = [Number(found[1]), Number(found[2])];
-  });
-  return new Promise((resolve) => child.once("close", () => resolve(sum)));
+  };
+  await startProgram(process.execPath, [...process.execArgv, process.argv[1] as string, ...args], { output }).exit;
+  return sum;
 }
 
 async function shared(given: Options): Promise<void> {

@@ -8,33 +8,26 @@ const WATCHED = `
 ( (trap "" TERM; read -r <&3; kill -TERM 0; sleep 3; kill -KILL 0) >/dev/null 2>&1 & )
 exec "$@" 3<&-`;
 
+export type Stream = "pipe" | "ignore" | "inherit";
+
 export interface BoundOptions {
-  readonly cwd?: string | undefined;
-  /** Variables in addition to those of this process. `undefined` removes one. */
-  readonly env?: Readonly<NodeJS.ProcessEnv> | undefined;
-  /** Where standard output goes. Default: to a pipe. */
-  readonly output?: "pipe" | "ignore" | "inherit";
-  /** Where standard error goes. Default: to that of this process. */
-  readonly errors?: "pipe" | "inherit";
+  readonly cwd: string | undefined;
+  readonly env: NodeJS.ProcessEnv;
+  readonly stdio: readonly [input: Stream, output: Stream, errors: Stream];
 }
 
 /**
- * Starts a program that ends when this process ends. The processes that it starts end with it, unless they leave its
- * process group.
+ * Starts a program in a process group of its own. The group ends when this process ends, or when `child.stdio[3]` is
+ * destroyed.
  */
-export function spawnBound(command: string, args: readonly string[], options: BoundOptions = {}): ChildProcess {
-  const { cwd, output = "pipe", errors = "inherit" } = options;
-  const env = { ...process.env, ...options.env };
+export function spawnBound(command: string, args: readonly string[], { cwd, env, stdio }: BoundOptions): ChildProcess {
   // On Windows, Node itself ends the children of a process.
-  if (process.platform === "win32") return spawn(command, args, { cwd, env, stdio: ["ignore", output, errors] });
-  const child = spawn("bash", ["-c", WATCHED, "bash", command, ...args], {
-    cwd,
-    env,
-    // Gives the program its own process group, so that the watcher signals no other process.
-    detached: true,
-    stdio: ["ignore", output, errors, "pipe"],
-  });
-  return child.once("exit", () => child.stdio[3]?.destroy());
+  if (process.platform === "win32") return spawn(command, args, { cwd, env, stdio: [...stdio] });
+  // Bash would read the user's .bashrc if its input is a socket, as Node's pipes are.
+  const words = ["--norc", "-c", WATCHED, "bash", command, ...args];
+  const child = spawn("bash", words, { cwd, env, detached: true, stdio: [...stdio, "pipe"] });
+  (child.stdio[3] as Socket | null)?.unref();
+  return child;
 }
 
 /**

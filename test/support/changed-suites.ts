@@ -1,9 +1,10 @@
 // Selects the suites that changed files need.
-import { execFileSync, spawnSync } from "node:child_process";
+
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { SUBJECTS, SUITES, type Subject } from "../suites.ts";
 import { root } from "./bundle.ts";
+import { runSync, trySync } from "./program.ts";
 
 const isIn = (file: string, path: string): boolean => file === path || file.startsWith(`${path}/`);
 
@@ -67,9 +68,7 @@ export function commandsFor(files: readonly string[]): string[] {
 /** Returns the files of the repository at a path, also those that git does not track yet. */
 export function filesAt(path: string): string[] {
   const args = ["--literal-pathspecs", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", path];
-  return execFileSync("git", args, { cwd: root, encoding: "utf8", maxBuffer: 2 ** 26 })
-    .split("\0")
-    .slice(0, -1);
+  return runSync("git", args, { cwd: root }).split("\0").slice(0, -1);
 }
 
 /**
@@ -77,10 +76,10 @@ export function filesAt(path: string): string[] {
  * `undefined` if `base` is no commit of this history.
  */
 export function changedFiles(base: string): string[] | undefined {
-  const options = { cwd: root, encoding: "utf8", maxBuffer: 2 ** 26 } as const;
-  const common = spawnSync("git", ["merge-base", "--end-of-options", "HEAD", base], options);
-  if (common.status !== 0) return undefined;
-  const changed = execFileSync("git", ["diff", "-z", "--name-only", "--no-renames", common.stdout.trim()], options);
-  const added = execFileSync("git", ["ls-files", "-z", "--others", "--exclude-standard"], options);
+  const options = { cwd: root };
+  const common = trySync("git", ["merge-base", "--end-of-options", "HEAD", base], options);
+  if (common === undefined) return undefined;
+  const changed = runSync("git", ["diff", "-z", "--name-only", "--no-renames", common.trim()], options);
+  const added = runSync("git", ["ls-files", "-z", "--others", "--exclude-standard"], options);
   return (changed + added).split("\0").filter((file) => file !== "");
 }

@@ -1,10 +1,8 @@
-import { execFile, spawn } from "node:child_process";
-import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { startProgram } from "./program.ts";
 
 let clone: string;
 let env: NodeJS.ProcessEnv;
@@ -25,49 +23,45 @@ beforeEach(() => {
   writeFileSync(join(clone, "package-lock.json"), "{}");
   mkdirSync(join(clone, "bin"));
   writeFileSync(join(clone, "bin", "npm"), NPM, { mode: 0o755 });
-  env = { ...process.env, PATH: join(clone, "bin") + delimiter + process.env.PATH };
+  env = { PATH: join(clone, "bin") + delimiter + process.env.PATH };
 });
 afterEach(() => rmSync(clone, { recursive: true, force: true }));
 
-/** Starts an installation, and resolves once it has printed `text`. */
-async function installUntil(text: string) {
-  const child = spawn(process.execPath, [".ci/install.mjs"], {
-    cwd: clone,
-    env: { ...env, HOLD: "1" },
-    detached: true,
-  });
-  const ended = once(child, "exit");
-  await new Promise<void>((resolve) => child.stderr.on("data", (chunk) => String(chunk).includes(text) && resolve()));
-  return { pid: child.pid as number, ended };
+const install = (more = {}) =>
+  startProgram(process.execPath, [".ci/install.mjs"], { cwd: clone, env: { ...env, ...more }, errors: "pipe" });
+
+/** Starts an installation, and resolves once it has printed a text. */
+async function installUntil(text: RegExp) {
+  const installation = install({ HOLD: "1" });
+  await installation.printed(text);
+  return installation;
 }
 
 const calls = (): string => readFileSync(join(clone, "calls"), "utf8");
 
 it("a start on an older Node stops with one sentence, and installs nothing", async () => {
   writeFileSync(join(clone, "package.json"), '{ "engines": { "node": ">=99.1" } }');
-  await expect(promisify(execFile)(process.execPath, [".ci/install.mjs"], { cwd: clone, env })).rejects.toMatchObject({
-    code: 1,
-    stderr: `Pulsewire needs Node 99.1 or later, but this is Node ${process.versions.node}.\n`,
-  });
+  const installation = install();
+  expect([await installation.exit, installation.stderr]).toEqual([
+    1,
+    `Pulsewire needs Node 99.1 or later, but this is Node ${process.versions.node}.\n`,
+  ]);
   expect(calls).toThrow("ENOENT");
 });
 
 it("a second start waits for the installation of the first, and does not repeat it", async () => {
-  const first = await installUntil("running");
-  const second = await installUntil("Waiting");
+  const first = await installUntil(/running/);
+  const second = await installUntil(/Waiting/);
   writeFileSync(join(clone, "release"), "");
-  expect([await first.ended, await second.ended]).toEqual([
-    [0, null],
-    [0, null],
-  ]);
+  expect([await first.exit, await second.exit]).toEqual([0, 0]);
   expect(calls()).toBe("ci\n");
 });
 
 it("a start after a killed installation installs again without waiting", async () => {
-  const first = await installUntil("running");
-  process.kill(-first.pid, "SIGKILL");
-  await first.ended;
-  const { stderr } = await promisify(execFile)(process.execPath, [".ci/install.mjs"], { cwd: clone, env });
-  expect(stderr).not.toContain("Waiting");
+  const first = await installUntil(/running/);
+  await first.stopGroup("SIGKILL");
+  const second = install();
+  await second.result();
+  expect(second.stderr).not.toContain("Waiting");
   expect(calls()).toBe("ci\nci\n");
 });

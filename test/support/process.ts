@@ -1,8 +1,6 @@
-import type { ChildProcess } from "node:child_process";
-import { createInterface } from "node:readline";
-import { spawnBound } from "./bound-process.ts";
 import { root } from "./bundle.ts";
 import { CLI_PROGRAM } from "./cli-program.ts";
+import { startProgram } from "./program.ts";
 
 export interface RunOptions {
   cwd?: string;
@@ -14,25 +12,16 @@ export interface RunOptions {
 }
 
 /** Runs a program and returns its exit code. Its errors are printed to standard error. */
-export function run(command: string, args: readonly string[], options: RunOptions = {}): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const child = spawnBound(command, args, { cwd: options.cwd, env: options.env });
-    const timer =
-      options.timeoutMs === undefined
-        ? undefined
-        : setTimeout(() => {
-            console.error(`${command} did not end within ${options.timeoutMs} ms`);
-            child.kill("SIGKILL");
-          }, options.timeoutMs);
-    createInterface({ input: child.stdout as NodeJS.ReadableStream }).on("line", (line) =>
-      (options.onLine ?? console.log)(line),
-    );
-    child.once("error", reject);
-    child.once("close", (code) => {
-      clearTimeout(timer);
-      resolve(code ?? 1);
-    });
-  });
+export async function run(command: string, args: readonly string[], options: RunOptions = {}): Promise<number> {
+  const { cwd, env, timeoutMs, onLine = console.log } = options;
+  const program = startProgram(command, args, { cwd, env, output: onLine });
+  const kill = (): void => {
+    console.error(`${command} did not end within ${timeoutMs} ms`);
+    void program.stop("SIGKILL");
+  };
+  using _timer = timeoutMs === undefined ? undefined : setTimeout(kill, timeoutMs);
+  const exit = await program.exit;
+  return typeof exit === "number" ? exit : 1;
 }
 
 /** Runs a program. Rejects if its exit code is not 0. */
@@ -51,26 +40,17 @@ export function userEnvironment(): NodeJS.ProcessEnv {
 }
 
 /** Runs a program as a user would, and returns all that it has printed. Rejects with that unless its exit code is 0. */
-export function outputOf(
+export async function outputOf(
   command: string,
   args: readonly string[],
   cwd: string,
   settings: NodeJS.ProcessEnv = {},
   signal?: AbortSignal,
 ): Promise<string> {
-  const env = { ...userEnvironment(), ...settings };
-  return new Promise((resolve, reject) => {
-    const child = spawnBound(command, args, { cwd, env, errors: "pipe" });
-    signal?.addEventListener("abort", () => child.kill("SIGKILL"));
-    let output = "";
-    for (const stream of [child.stdout, child.stderr])
-      stream?.setEncoding("utf8").on("data", (text) => (output += text));
-    child.once("error", reject);
-    child.once("close", (code, killedBy) => {
-      if (code === 0) resolve(output);
-      else reject(new Error(`${command} ${args.join(" ")} ended with ${code ?? killedBy}:\n${output}`));
-    });
-  });
+  const program = startProgram(command, args, { cwd, env: { ...userEnvironment(), ...settings }, errors: "pipe" });
+  signal?.addEventListener("abort", () => program.stop("SIGKILL"));
+  await program.result();
+  return program.output;
 }
 
 /** A server that tests can use. */
@@ -104,24 +84,7 @@ export function startGateway({ serviceUrl, adminUrl }: ServerAddress, ...flags: 
 
 async function start(command: readonly string[]): Promise<RunningServer> {
   const args = [...CLI_PROGRAM, ...command, "--port", "0", "--http-port", "0", "--json"];
-  const child = spawnBound(process.execPath, args, { cwd: root });
-  const address = JSON.parse(await firstLine(child)) as ServerAddress & { webSocketUrl: string };
-  const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
-  return {
-    ...address,
-    pid: child.pid as number,
-    stop: async () => {
-      child.kill("SIGINT");
-      await ended;
-    },
-  };
-}
-
-function firstLine(child: ChildProcess): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const lines = createInterface({ input: child.stdout as NodeJS.ReadableStream });
-    lines.once("line", resolve);
-    child.once("error", reject);
-    child.once("close", (code) => reject(new Error(`the server ended with ${code} before it was ready`)));
-  });
+  const server = startProgram(process.execPath, args, { cwd: root });
+  const address = JSON.parse(await server.line()) as ServerAddress & { webSocketUrl: string };
+  return { ...address, pid: server.pid, stop: async () => void (await server.stop("SIGINT")) };
 }

@@ -1,8 +1,9 @@
 import { readFile, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { runAtEnd, spawnBound } from "./bound-process.ts";
+import { runAtEnd } from "./bound-process.ts";
 import { must, type RunningServer } from "./process.ts";
+import { startProgram } from "./program.ts";
 
 const here = join(import.meta.dirname, "../interop/real-pulsar");
 /** Folder of the broker's files. It can be outside the checkout, so that several checkouts share the download. */
@@ -124,12 +125,8 @@ export async function startRealProxy(
   await downloadBroker("4.0.8");
   const [port, web] = [await freePort(), await freePort()];
   const ports = [port, web, new URL(broker.serviceUrl).port, new URL(broker.adminUrl).port].map(String);
-  const child = spawnBound("bash", [join(realPulsarHome, "proxy.sh"), ...ports, ...settings], { output: "inherit" });
-  const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
-  const stop = (): Promise<void> => {
-    child.kill("SIGKILL");
-    return ended;
-  };
+  const proxy = startProgram("bash", [join(realPulsarHome, "proxy.sh"), ...ports, ...settings], { output: "inherit" });
+  const stop = (): Promise<void> => proxy[Symbol.asyncDispose]();
   const adminUrl = `http://127.0.0.1:${web}`;
   try {
     await namespaceReady(adminUrl, token);

@@ -11,7 +11,7 @@ import { type Installation, pageScripts } from "./installation.ts";
 import type { Entrant, Side } from "./measure.ts";
 import { orders } from "./orders.ts";
 import { PEERS, ROWS, type Row, type RowName, TRANSACTION_MESSAGES, WINDOW } from "./rows.ts";
-import { type Runner, startPage, startProgram } from "./runners.ts";
+import { type Runner, startPage, startRunner } from "./runners.ts";
 import { WARM_HEAP_FLAGS } from "./warm-heap.ts";
 import type { Assignment } from "./workload.ts";
 
@@ -74,13 +74,13 @@ function entrantOf(name: keyof typeof ROWS, stage: Stage, tools: Tools): Entrant
     if (tools.addon === undefined || side === "baseline") return undefined;
     const env = Object.entries(tools.addon.env).map((variable) => variable.join("="));
     const command = ["env", ...env, process.execPath, ...args];
-    return { name, side: "peer", row, server, start: async () => startProgram(name, command) };
+    return { name, side: "peer", row, server, start: async () => startRunner(command) };
   }
   if (row.platform === "Chromium") {
     if (!tools.hasChromium) return undefined;
     return { name, side, row, server, start: async () => startPage(await pageScripts(installation), assignment) };
   }
-  return { name, side, row, server, start: async () => startProgram(name, [process.execPath, ...args]) };
+  return { name, side, row, server, start: async () => startRunner([process.execPath, ...args]) };
 }
 
 /** Java compiles its code slowly, in the client and in the broker. */
@@ -96,7 +96,7 @@ function peerOf(name: keyof typeof PEERS, { side, installation, server }: Stage,
   writeFileSync(ordersFile, JSON.stringify(orders));
   const sizes = row.way === "transactions" ? [WINDOW, TRANSACTION_MESSAGES] : [WINDOW];
   const start = async (): Promise<Runner> =>
-    startProgram(name, [...program, server.serviceUrl, ordersFile, ...sizes.map(String)]);
+    startRunner([...program, server.serviceUrl, ordersFile, ...sizes.map(String)]);
   return {
     name,
     side: "peer",

@@ -1,8 +1,8 @@
-import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { root } from "../../support/bundle.ts";
+import { runSync } from "../../support/program.ts";
 import { type ShippedServer, startShipped } from "../shipped.ts";
 
 /** An application that has the built packages of a checkout in its `node_modules`. */
@@ -72,7 +72,7 @@ export async function startInstalled(
   const certificate = join(folder, "cert.pem");
   const request = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-keyout", key, "-out", certificate];
   const names = ["-subj", "/CN=localhost", "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost"];
-  execFileSync("openssl", [...request, ...names], { stdio: "ignore" });
+  runSync("openssl", [...request, ...names]);
   const files = ["--set", `tlsCertificateFilePath=${certificate}`, "--set", `tlsKeyFilePath=${key}`];
   const cli = join(folder, "node_modules", "@pulsewire", "server", "dist", "cli.cjs");
   const server = await startShipped(

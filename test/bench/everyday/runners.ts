@@ -15,8 +15,8 @@ export interface Runner extends AsyncDisposable {
 }
 
 /** Starts a program that reads its steps from standard input. */
-export function startProgram(name: string, command: readonly string[]): Runner {
-  const dialogue = startDialogue<StepResult>(name, command);
+export function startRunner(command: readonly string[]): Runner {
+  const dialogue = startDialogue<StepResult>(command);
   return {
     pids: async () => [dialogue.pid],
     perform(step) {

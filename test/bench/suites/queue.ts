@@ -60,7 +60,7 @@ async function compare({ bundles, quick, progress }: Context, syncs: boolean): P
   const sides = Object.entries({ [OURS]: [server.serviceUrl], BullMQ: [port, BULLMQ] }).map(([who, address]) => ({
     who,
     programs: ROLES.map((role) =>
-      stack.use(startDialogue<QueueRound>(who, [process.execPath, program as string, role, ...address])),
+      stack.use(startDialogue<QueueRound>([process.execPath, program as string, role, ...address])),
     ),
   }));
   const section = syncs ? "Both servers sync each write" : "Neither server waits for a sync";

@@ -1,10 +1,10 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { PulsarClient } from "@pulsewire/client";
 import { root } from "../../support/bundle.ts";
+import { runSync, startProgram } from "../../support/program.ts";
 import type { Context, Suite } from "../context.ts";
 import { type Figure, type Findings, median, OURS } from "../figures.ts";
 import { importTime } from "../import-time.ts";
@@ -79,8 +79,7 @@ function coldClusterMs(rounds: number): number {
     await (await client.createProducer({ topic: "first" })).send("hello");
     console.log(String(performance.now() - startMs));
     process.exit();`;
-  const once = (): string =>
-    execFileSync(process.execPath, ["--input-type=module", "-e", program], { encoding: "utf8" });
+  const once = (): string => runSync(process.execPath, ["--input-type=module", "-e", program]);
   return median(Array.from({ length: rounds }, () => Number(once())));
 }
 
@@ -88,7 +87,7 @@ function coldClusterMs(rounds: number): number {
 async function standaloneMs(rounds: number): Promise<number> {
   const tree = mkdtempSync(join(root, ".cache", "bench-image-"));
   try {
-    execFileSync("npm", ["run", "--silent", "image", "--", tree], { cwd: root });
+    await startProgram("npm", ["run", "--silent", "image", "--", tree], { cwd: root }).result();
     const times: number[] = [];
     for (let i = 0; i < rounds; i++) {
       const flags = ["-nfw", "--host=127.0.0.1", "--port=0", "--http-port=0", `--bookkeeper-dir=data/${i}`];

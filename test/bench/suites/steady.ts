@@ -71,7 +71,7 @@ async function withServices(
   for (const [i, { who, program, transport, env = {} }] of entrants.entries()) {
     const service: Service = { ...transport, serviceUrl: server.serviceUrl, topic: `${prefix}-${i}` };
     const variables = Object.entries(env).map((variable) => variable.join("="));
-    services.set(who, startDialogue(who, ["env", ...variables, process.execPath, program, JSON.stringify(service)]));
+    services.set(who, startDialogue(["env", ...variables, process.execPath, program, JSON.stringify(service)]));
   }
   try {
     await use(services);

@@ -19,7 +19,7 @@ const folder = import.meta.dirname;
 const CLI = join(folder, "node_modules", "@pulsewire", "server", "dist", "cli.cjs");
 const row = ROWS[Number(process.argv[2])] as Row;
 
-await using server = startDialogue<ServerState>("server", [process.execPath, join(folder, "serve.js")]);
+await using server = startDialogue<ServerState>([process.execPath, join(folder, "serve.js")]);
 function ask(line: "start" | "cpu"): Promise<ServerState> {
   server.say(line);
   return server.answer();

@@ -1,13 +1,13 @@
 // Runs the commands of runs.jsonl with the real pulsar-admin on a real broker, and stores what happened in that file.
 // To add a command, add a line with only its `args`. Needs Java 21.
 // npm run record:pulsar-admin
-import { execFileSync, spawn } from "node:child_process";
+
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
+import { startProgram } from "../../support/program.ts";
 import { realPulsarHome, startRealBroker } from "../../support/real-broker.ts";
 import { type Exchange, type Outcome, type Run, readRuns, writeRuns } from "./recorded.ts";
 
@@ -45,19 +45,18 @@ async function record(proxyUrl: string, exchanges: Exchange[]): Promise<Run[]> {
   const logs = `-Dlog4j.configurationFile=${realPulsarHome}/conf/log4j2-tools.xml`;
   const quiet = ["--enable-native-access=ALL-UNNAMED", "-XX:+IgnoreUnrecognizedVMOptions"];
   const program = [...quiet, ...flags, logs, join(import.meta.dirname, "AdminTool.java"), proxyUrl];
-  const tool = spawn("bash", ["-c", script, realPulsarHome, ...program], { stdio: ["pipe", "pipe", "inherit"] });
-  const lines = createInterface({ input: tool.stdout })[Symbol.asyncIterator]();
+  const tool = startProgram("bash", ["-c", script, realPulsarHome, ...program], { input: "pipe" });
   const runs: Run[] = [];
   for (const { args } of readRuns()) {
-    tool.stdin.write(`${JSON.stringify(args)}\n`);
-    const { code, out, err } = JSON.parse((await lines.next()).value) as Outcome;
+    tool.say(JSON.stringify(args));
+    const { code, out, err } = JSON.parse(await tool.line()) as Outcome;
     runs.push({ args, code, out, err: withoutDetails(err), exchanges: exchanges.splice(0) });
   }
-  tool.stdin.end();
+  await tool.endInput();
   return runs;
 }
 
-execFileSync("bash", [join(realPulsarHome, "setup.sh")], { stdio: "inherit" });
+await startProgram("bash", [join(realPulsarHome, "setup.sh")], { output: "inherit" }).result();
 const broker = await startRealBroker();
 const exchanges: Exchange[] = [];
 const proxy = await startProxy(broker.adminUrl, exchanges);

@@ -28,11 +28,10 @@ interface Server {
 
 async function startServer(dataDir: string): Promise<Server> {
   const server = spawnCli("--port", "0", "--http-port", "0", "--json", "--data-dir", dataDir);
-  const { serviceUrl, adminUrl } = JSON.parse((await server.line()) as string);
-  expect(server.errors()).toBe("");
+  const { serviceUrl, adminUrl } = JSON.parse(await server.line());
+  expect(server.stderr).toBe("");
   const kill = async (): Promise<void> => {
-    server.child.kill("SIGKILL");
-    await server.exit;
+    await server.stop("SIGKILL");
   };
   return { serviceUrl, admin: ["--admin-url", adminUrl], kill };
 }
@@ -116,8 +115,7 @@ it("says after Ctrl-C that the cluster continues the backup", { timeout: 60_000 
   await once(silent.listen(0, "127.0.0.1"), "listening");
   const command = spawnCli("backup", root, "--admin-url", `http://127.0.0.1:${(silent.address() as AddressInfo).port}`);
   await once(silent, "request");
-  command.child.kill("SIGINT");
-  await command.exit;
+  await command.stop("SIGINT");
   silent.close();
-  expect(command.errors()).toContain(`The cluster continues the backup, and \`pulsewire check ${root}\``);
+  expect(command.stderr).toContain(`The cluster continues the backup, and \`pulsewire check ${root}\``);
 });

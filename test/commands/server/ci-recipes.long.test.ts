@@ -1,16 +1,12 @@
-import { execFile, spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
-import { promisify } from "node:util";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { parse } from "yaml";
 import { CLI_COMMAND } from "../../support/cli-program.ts";
+import { type Program, startProgram } from "../../support/program.ts";
 
-const run = promisify(execFile);
 /** Returns the code blocks of a guide in a language. */
 const blocksOf = (language: string, guide = "ci.md"): string[] =>
   [
@@ -69,11 +65,18 @@ afterEach(() => {
   rmSync(project, { recursive: true, force: true });
 });
 
-async function shell(program: "sh" | "bash", script: string, url?: string): Promise<string> {
-  const env = { ...process.env, PULSAR_URL: url?.replace("6650", String(ports.binary)) };
+/** The tests check which of the program's children outlive it. */
+function start(command: string, args: readonly string[], env?: NodeJS.ProcessEnv): Program {
+  const program = startProgram(command, args, { cwd: project, env, errors: "pipe", leavesChildren: true });
+  onTestFinished(() => program[Symbol.asyncDispose]());
+  return program;
+}
+
+function shell(program: "sh" | "bash", script: string, url?: string): Promise<string> {
+  const env = { PULSAR_URL: url?.replace("6650", String(ports.binary)) };
   // The server starts slowly while other tests run.
   const patient = script.replaceAll(/\b30\b/g, "150");
-  return (await run(program, ["-e", "-c", patient], { cwd: project, env })).stdout;
+  return start(program, ["-e", "-c", patient], env).result();
 }
 
 interface GitHubStep {
@@ -126,24 +129,18 @@ describe("the recipes for CI", { timeout: 180_000 }, () => {
 it("the server for tests in other languages stops with the program that they start", { timeout: 180_000 }, async () => {
   const [command = "", ...options] = (blocksOf("sh", "testing-other-languages.md")[0] as string).trim().split(" ");
   writeFileSync(join(project, "seed.yaml"), "- { topic: orders }");
-  const server = spawn(command, options, { cwd: project, stdio: ["ignore", "pipe", "inherit"] });
-  const [line] = await once(createInterface({ input: server.stdout }), "line");
-  const { controlUrl } = JSON.parse(line);
+  const server = start(command, options);
+  const { controlUrl } = JSON.parse(await server.line());
   expect((await fetch(`${controlUrl}/messages?topic=orders`)).status).toBe(200);
   expect(signalServer(0)).toBe(true);
-  const ended = once(server, "exit");
-  server.kill();
-  expect(await ended).toEqual([0, null]);
+  expect(await server.stop()).toBe(0);
   expect(signalServer(0)).toBe(false);
 });
 
 it("the server stops when npx is ended", { timeout: 180_000 }, async () => {
-  const npx = spawn("npx", ["--no-install", "pulsewire", "--json"], {
-    cwd: project,
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  await once(createInterface({ input: npx.stdout }), "line");
+  const npx = start("npx", ["--no-install", "pulsewire", "--json"]);
+  await npx.line();
   expect(signalServer(0)).toBe(true);
-  npx.kill();
+  void npx.stop();
   await expect.poll(() => signalServer(0), { timeout: 60_000 }).toBe(false);
 });

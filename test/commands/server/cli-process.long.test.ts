@@ -23,7 +23,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe("the command line", { timeout: 180_000 }, () => {
   it("prints the cluster's addresses as JSON once it is ready, and exits with 0 after an interrupt", async () => {
     const server = spawnCli(...ANY_PORT, "--json", "--brokers", "2");
-    const address = JSON.parse((await server.line()) as string);
+    const address = JSON.parse(await server.line());
     expect(address).toMatchObject({
       serviceUrl: expect.stringMatching(/^pulsar:\/\/127\.0\.0\.1:\d+,127\.0\.0\.1:\d+$/),
       webSocketUrl: expect.stringMatching(/^ws:\/\/127\.0\.0\.1:\d+,127\.0\.0\.1:\d+\/ws\/binary$/),
@@ -31,18 +31,16 @@ describe("the command line", { timeout: 180_000 }, () => {
     });
     expect(address.brokers).toHaveLength(2);
     expect(await (await fetch(`${address.adminUrl}/admin/v2/brokers/health`)).text()).toBe("ok");
-    server.child.kill("SIGINT");
-    expect(await server.exit).toBe(0);
+    expect(await server.stop("SIGINT")).toBe(0);
   });
 
   it("starts several clusters that replicate a namespace, and prints their addresses", async () => {
     const server = spawnCli(...ANY_PORT, "--json", "--clusters", "east,west", "--replicate", "public/default");
-    const { east, west } = JSON.parse((await server.line()) as string);
+    const { east, west } = JSON.parse(await server.line());
     expect(east.serviceUrl).not.toBe(west.serviceUrl);
     const clusters = await fetch(`${west.adminUrl}/admin/v2/namespaces/public/default/replication`);
     expect(await clusters.json()).toEqual(["east", "west"]);
-    server.child.kill("SIGINT");
-    expect(await server.exit).toBe(0);
+    expect(await server.stop("SIGINT")).toBe(0);
   });
 
   it("seeds the cluster from all files before it is ready, and opens the control port", async () => {
@@ -52,7 +50,7 @@ describe("the command line", { timeout: 180_000 }, () => {
       return ["--seed", seed];
     });
     const server = spawnCli(...ANY_PORT, "--json", ...seeds, "--control-port", "0");
-    const { controlUrl } = JSON.parse((await server.line()) as string);
+    const { controlUrl } = JSON.parse(await server.line());
     expect(await (await fetch(`${controlUrl}/messages?topic=orders`)).json()).toMatchObject([
       { value: "a" },
       { value: "b" },
@@ -99,7 +97,7 @@ describe("the command line", { timeout: 180_000 }, () => {
     const listener = await createNodeRuntime().network.listen({ host: "127.0.0.1", port: 0 }, () => undefined);
     const server = spawnCli("--port", String(listener.port), "--http-port", "0");
     expect(await server.exit).toBe(1);
-    expect(server.errors().trim()).toBe(
+    expect(server.stderr.trim()).toBe(
       `port ${listener.port} on 127.0.0.1 is in use; stop the program that uses it, or choose another port with --port (0 picks a free one)`,
     );
     await listener.close();
@@ -108,7 +106,7 @@ describe("the command line", { timeout: 180_000 }, () => {
   it("reports an invalid option in one line, and exits with 1", async () => {
     const server = spawnCli(...ANY_PORT, "--set", "allowAutoTopicCreation=perhaps");
     expect(await server.exit).toBe(1);
-    expect(server.errors().trim()).toBe('settings.allowAutoTopicCreation must be true or false, not "perhaps"');
+    expect(server.stderr.trim()).toBe('settings.allowAutoTopicCreation must be true or false, not "perhaps"');
   });
 
   it("reports a data directory that is in use in one line, and exits with 1", async () => {
@@ -117,14 +115,14 @@ describe("the command line", { timeout: 180_000 }, () => {
     expect(await first.line()).toBe(`Pulsewire is running: 1 broker, 3 bookies, in ${dataDir}.`);
     const second = spawnCli(...ANY_PORT, "--data-dir", dataDir);
     expect(await second.exit).toBe(1);
-    expect(second.errors().trim()).toBe(
+    expect(second.stderr.trim()).toBe(
       `${dataDir} is in use by another process, or by another cluster of this process; stop it, or choose another folder with --data-dir`,
     );
   });
 
   it("serves TLS on both listeners if it has a certificate", async () => {
     const server = spawnCli(...ANY_PORT, "--tls-port", "0", "--https-port", "0", "--json", ...tlsFlags);
-    const address = JSON.parse((await server.line()) as string);
+    const address = JSON.parse(await server.line());
     const tls = { ca: readFileSync(certificate, "utf8") };
     for (const url of [address.serviceUrlTls, address.adminUrlTls]) {
       const { hostname, port } = new URL(url.replace(/^pulsar\+ssl/, "https"));

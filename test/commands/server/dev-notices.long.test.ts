@@ -1,9 +1,9 @@
-import { execFileSync } from "node:child_process";
 import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
 import * as z from "zod";
 import { CLI_COMMAND } from "../../support/cli-program.ts";
+import { runSync } from "../../support/program.ts";
 import { project, startDev } from "./dev-process.ts";
 
 const ignore = () => undefined;
@@ -15,7 +15,7 @@ async function start(...flags: string[]) {
   onTestFinished(() => client.close());
   async function finish(): Promise<string> {
     await client.close();
-    return (await dev.stop()).output;
+    return (await dev.end()).output;
   }
   return { dev, client, adminUrl, admin: new PulsarAdmin({ serviceUrl: adminUrl }), finish };
 }
@@ -138,7 +138,7 @@ it.each([0, 3])(
     ]);
     expect(text.match(/(?<=topics delete )\S+/g)).toEqual(["orders", "orders-billing-RETRY", "orders-billing-DLQ"]);
     for (const command of text.match(/(?<=npx --no-install pulsewire ).*/g) ?? [])
-      execFileSync("sh", ["-c", `${CLI_COMMAND} ${command}`]);
+      runSync("sh", ["-c", `${CLI_COMMAND} ${command}`]);
     const consumer = await client.subscribe({ ...options, topic: after });
     await client.send(after, { id: "2", size: true, quantity: 1 });
     expect((await consumer.receive()).value).toEqual({ id: "2", size: true, quantity: 1 });

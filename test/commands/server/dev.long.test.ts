@@ -48,7 +48,7 @@ describe("the command", () => {
     // As npm does.
     process.kill(dev.pid, signal);
     await dev.printed(/got/);
-    dev.stdin.write("\n");
+    dev.say("");
     const { code, output } = await dev.ended;
     expect([code, output.match(/got.*/g)]).toEqual([3, [`got ${signal}`]]);
   });
@@ -81,7 +81,7 @@ describe("the command", () => {
       "ready",
     );
     await dev.printed(/got SIGTERM/);
-    dev.stdin.write("\n");
+    dev.say("");
     expect(await dev.ended).toEqual({ code: 5, output: expect.stringContaining("exit 3") });
   });
 
@@ -107,7 +107,7 @@ describe("the folder", () => {
     let count = 0;
     for (; await reader.hasMessageAvailable(); count++) await reader.readNext();
     await client.close();
-    expect(await dev.stop()).toMatchObject({ code: 0 });
+    expect(await dev.end()).toMatchObject({ code: 0 });
     return count;
   }
 

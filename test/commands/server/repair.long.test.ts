@@ -298,19 +298,19 @@ describe("check and repair", () => {
     for (let changes = 1; ; changes += 13) {
       const copy = join(root, `killed-${changes}`);
       cpSync(data, copy, { recursive: true });
-      const { child, exit } = spawnCli("repair", copy, "--accept-loss");
+      const repair = spawnCli("repair", copy, "--accept-loss");
       let seen = 0;
       const watchers = [0, 1, 2].map((bookie) =>
-        watch(fileOf(bookie, "", copy), () => ++seen === changes && child.kill("SIGKILL")),
+        watch(fileOf(bookie, "", copy), () => ++seen === changes && repair.stop("SIGKILL")),
       );
-      const code = await exit;
+      const code = await repair.exit;
       for (const watcher of watchers) watcher.close();
       expect(await runCli("repair", copy, "--accept-loss")).toEqual([
         0,
         expect.stringMatching(/Given up:\n.*message \d+:7\n\n/),
       ]);
       expect(await read(3, copy)).toEqual(ALL_BUT_7);
-      if (code !== null) break;
+      if (code !== "SIGKILL") break;
       kills++;
     }
     expect(kills).toBeGreaterThan(0);

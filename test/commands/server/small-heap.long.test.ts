@@ -1,19 +1,20 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CLI_PROGRAM } from "../../support/cli-program.ts";
+import { startProgram } from "../../support/program.ts";
 
-const run = (...args) => spawn(process.execPath, ["--max-old-space-size=256", ...CLI_PROGRAM, ...args]);
+const run = (...args) =>
+  startProgram(process.execPath, ["--max-old-space-size=256", ...CLI_PROGRAM, ...args], {
+    input: "pipe",
+    errors: "pipe",
+  });
 
 let server: ReturnType<typeof run>;
 let urls: Record<string, string>;
 beforeAll(async () => {
   server = run("--json", "--port", "0", "--http-port", "0", "--control-port", "0");
-  server.stderr.resume();
-  urls = JSON.parse(String((await once(server.stdout, "data"))[0]));
+  urls = JSON.parse(await server.line());
 }, 120_000);
-afterAll(() => void server.kill("SIGKILL"));
+afterAll(() => server.stop("SIGKILL"));
 
 async function post(url, body, type = "json") {
   const response = await fetch(url, { method: "POST", body, headers: { "content-type": `application/${type}` } });
@@ -87,7 +88,5 @@ it.each([
   [["--json"], () => `{"value":${objects(10_000_000)}}`, "Line 1: The line does not fit into the heap"],
 ])("send %j rejects a line that would fill a small heap", { timeout: 120_000 }, async (flags, lineOf, reason) => {
   const child = run("send", "t", "--url", urls.serviceUrl, "--admin-url", urls.adminUrl, ...flags);
-  child.stdin.end(lineOf());
-  const [errors, [code]] = await Promise.all([text(child.stderr), once(child, "close")]);
-  expect([code, errors]).toEqual([1, expect.stringContaining(reason)]);
+  expect([await child.endInput(lineOf()), child.stderr]).toEqual([1, expect.stringContaining(reason)]);
 });

@@ -1,5 +1,5 @@
 // Commands refuse where they would otherwise act on another cluster, or lose data without a word.
-import { execFileSync } from "node:child_process";
+
 import { closeSync, mkdtempSync, openSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,6 +9,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { runCli } from "../../../packages/server/src/cli/cli-fixture.ts";
 import { runAdmin } from "../../../packages/tools/src/admin/run-admin.ts";
 import { runTail } from "../../../packages/tools/src/messages/run-tail.ts";
+import { runSync } from "../../support/program.ts";
 import { Terminal } from "./messages/messages-fixture.ts";
 
 const NODE = createNodeRuntime();
@@ -31,7 +32,7 @@ it.skipIf(process.platform === "win32")(
   async () => {
     const folder = mkdtempSync(join(tmpdir(), "tail-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    execFileSync("mkfifo", [join(folder, "pipe")]);
+    runSync("mkfifo", [join(folder, "pipe")]);
     const outputTo = (name: string): Writable => {
       const fd = openSync(join(folder, name), "w+");
       onTestFinished(() => closeSync(fd));

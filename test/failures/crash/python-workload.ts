@@ -1,6 +1,5 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
+import { type Program, startProgram } from "../../support/program.ts";
 import { IN_FLIGHT, KEEPER, newHistories, PLANS, type TopicHistory, textOf, WORKER } from "./workload.ts";
 
 const program = join(import.meta.dirname, "workload.py");
@@ -9,8 +8,7 @@ const program = join(import.meta.dirname, "workload.py");
 export class PythonWorkload {
   readonly histories: TopicHistory[];
   readonly wrong: string[] = [];
-  readonly #child: ChildProcess;
-  readonly #ended: Promise<void>;
+  readonly #python: Program;
   readonly #ready: Promise<void>;
   readonly #sizes: ReadonlyMap<string, number>;
   #stopped = false;
@@ -21,16 +19,13 @@ export class PythonWorkload {
     this.histories = newHistories(round);
     const topics = PLANS.map(({ batching, size }, i) => ({ topic: this.histories[i]?.topic, batching, size }));
     const plan = JSON.stringify({ topics, worker: WORKER, keeper: KEEPER, in_flight: IN_FLIGHT });
-    this.#child = spawn(python, [program, serviceUrl, plan], { stdio: ["pipe", "pipe", "inherit"] });
-    const lines = createInterface({ input: this.#child.stdout as NodeJS.ReadableStream });
-    this.#ended = new Promise((resolve) => lines.once("close", resolve));
-    this.#ready = new Promise((resolve, reject) => {
-      lines.on("line", (line) => {
-        if (line === "ready") resolve();
-        else this.#take(line);
-      });
-      lines.once("close", () => reject(new Error("the Python workload ended before all clients were connected")));
-    });
+    const ready = Promise.withResolvers<void>();
+    const output = (line: string): void => (line === "ready" ? ready.resolve() : this.#take(line));
+    this.#python = startProgram(python, [program, serviceUrl, plan], { input: "pipe", output });
+    void this.#python.exit.then(() =>
+      ready.reject(new Error("the Python workload ended before all clients were connected")),
+    );
+    this.#ready = ready.promise;
   }
 
   /** Resolves when all clients are connected. */
@@ -44,8 +39,7 @@ export class PythonWorkload {
 
   /** Call it after the server has ended. Resolves when all results are known. */
   async close(): Promise<void> {
-    this.#child.kill("SIGKILL");
-    await this.#ended;
+    await this.#python.stop("SIGKILL");
   }
 
   #take(line: string): void {

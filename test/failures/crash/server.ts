@@ -1,7 +1,6 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { bundle, root } from "../../support/bundle.ts";
+import { type Program, startProgram } from "../../support/program.ts";
 import { SLOW_BOOKIE_VARIABLE } from "./slow-bookie.ts";
 
 /** Bundles the command line as it ships, so that it starts as fast as for users. Returns the path. */
@@ -15,29 +14,27 @@ export async function bundleServer(): Promise<string> {
 export class ServerProcess {
   readonly serviceUrl: string;
   readonly adminUrl: string;
-  /** Errors that the server printed during its start. */
-  readonly errors: readonly string[];
-  readonly #child: ChildProcess;
-  readonly #ended: Promise<void>;
+  readonly #program: Program;
 
-  constructor({ child, ended, errors }: Starting, { serviceUrl, adminUrl }: Addresses) {
+  constructor(program: Program, { serviceUrl, adminUrl }: Addresses) {
     this.serviceUrl = serviceUrl;
     this.adminUrl = adminUrl;
-    this.errors = errors;
-    this.#child = child;
-    this.#ended = ended;
+    this.#program = program;
+  }
+
+  /** The errors that the server has printed. */
+  get errors(): readonly string[] {
+    return this.#program.stderr.match(/.+/g) ?? [];
   }
 
   /** Ends the process like `kill -9`. */
   async kill(): Promise<void> {
-    this.#child.kill("SIGKILL");
-    await this.#ended;
+    await this.#program.stop("SIGKILL");
   }
 
   /** Ends the process like Ctrl-C. */
   async interrupt(): Promise<void> {
-    this.#child.kill("SIGINT");
-    await this.#ended;
+    await this.#program.stop("SIGINT");
   }
 }
 
@@ -53,15 +50,7 @@ interface Addresses {
   adminUrl: string;
 }
 
-interface Starting {
-  child: ChildProcess;
-  /** The first line that the process prints, or `undefined` if it ends without one. */
-  line: Promise<string | undefined>;
-  ended: Promise<void>;
-  errors: string[];
-}
-
-function begin(program: string, dataDir: string, slowBookie?: number): Starting {
+function begin(program: string, dataDir: string, slowBookie?: number): Program {
   const flags = ["--port", "0", "--http-port", "0", "--json", "--data-dir", dataDir];
   // Small values, so that each round includes new files, checkpoints and replays.
   const settings = {
@@ -75,15 +64,8 @@ function begin(program: string, dataDir: string, slowBookie?: number): Starting 
     rwRereplicateBackoffMs: 500,
   };
   for (const [name, value] of Object.entries(settings)) flags.push("--set", `${name}=${value}`);
-  const slow = slowBookie === undefined ? {} : { [SLOW_BOOKIE_VARIABLE]: String(slowBookie) };
-  const env = { ...process.env, ...slow };
-  const child = spawn(process.execPath, [program, ...flags], { stdio: ["ignore", "pipe", "pipe"], env });
-  const errors: string[] = [];
-  createInterface({ input: child.stderr }).on("line", (text) => errors.push(text));
-  const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
-  const first = new Promise<string>((resolve) => createInterface({ input: child.stdout }).once("line", resolve));
-  const line = Promise.race([first, ended.then(() => undefined)]);
-  return { child, line, ended, errors };
+  const env = { [SLOW_BOOKIE_VARIABLE]: slowBookie?.toString() };
+  return startProgram(process.execPath, [program, ...flags], { env, errors: "pipe" });
 }
 
 /**
@@ -95,20 +77,19 @@ export async function startServer(
   { damaged = false, slowBookie }: StartOptions = {},
 ): Promise<ServerProcess> {
   const starting = begin(program, dataDir, slowBookie);
-  const { child, line, errors } = starting;
-  const address = await line;
-  if (address === undefined) throw new Error(`the server did not start: ${errors.join(" | ")}`);
-  if (errors.length > 0 && !damaged) {
-    child.kill("SIGKILL");
-    throw new Error(`the server started with: ${errors.join(" | ")}`);
+  const address = await starting.line().catch(() => undefined);
+  const errors = starting.stderr.trim().replaceAll("\n", " | ");
+  if (address === undefined) throw new Error(`the server did not start: ${errors}`);
+  if (errors !== "" && !damaged) {
+    await starting.stop("SIGKILL");
+    throw new Error(`the server started with: ${errors}`);
   }
   return new ServerProcess(starting, JSON.parse(address) as Addresses);
 }
 
 /** Starts a server and kills it before, while or after it recovers. */
 export async function startAndKill(program: string, dataDir: string, afterMs: number): Promise<void> {
-  const { child, ended } = begin(program, dataDir);
+  const starting = begin(program, dataDir);
   await new Promise((resolve) => setTimeout(resolve, afterMs));
-  child.kill("SIGKILL");
-  await ended;
+  await starting.stop("SIGKILL");
 }

@@ -1,9 +1,8 @@
-import { type ChildProcess, fork } from "node:child_process";
-import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterOptions } from "@pulsewire/server";
 import { bundle, root } from "../../support/bundle.ts";
+import { type Program, startProgram } from "../../support/program.ts";
 import { InnocentClient } from "./innocent-client.ts";
 
 /** Maximum growth of the server's memory during an attack, in bytes. */
@@ -37,16 +36,13 @@ interface Addresses {
 export class AttackedServer implements AsyncDisposable {
   readonly serviceUrl: string;
   readonly adminUrl: string;
-  readonly #child: ChildProcess;
+  readonly #program: Program;
   #memoryAtStartBytes = 0;
-  /** Rejects when the process ends. */
-  readonly #died: Promise<never>;
 
-  private constructor(child: ChildProcess, died: Promise<never>, { serviceUrl, adminUrl }: Addresses) {
+  private constructor(program: Program, { serviceUrl, adminUrl }: Addresses) {
     this.serviceUrl = serviceUrl;
     this.adminUrl = adminUrl;
-    this.#child = child;
-    this.#died = died;
+    this.#program = program;
   }
 
   /** Starts a cluster. The options are sent as JSON. Rejects if the cluster does not start. */
@@ -56,13 +52,8 @@ export class AttackedServer implements AsyncDisposable {
     try {
       const program = join(folder, "server.mjs");
       await bundle({ entry: "test/failures/hostile/server-program.ts", outfile: program });
-      const child = fork(program, [JSON.stringify(options)], { execArgv: [] });
-      const died = once(child, "exit").then(([code, signal]): never => {
-        throw new Error(`the server's process ended with ${code ?? signal}`);
-      });
-      died.catch(() => undefined); // `during` reports it
-      const [addresses] = (await Promise.race([once(child, "message"), died])) as [Addresses];
-      const server = new AttackedServer(child, died, addresses);
+      const started = startProgram(process.execPath, [program, JSON.stringify(options)], { input: "pipe" });
+      const server = new AttackedServer(started, JSON.parse(await started.line()) as Addresses);
       server.#memoryAtStartBytes = await server.#peakMemoryBytes();
       return server;
     } finally {
@@ -72,11 +63,14 @@ export class AttackedServer implements AsyncDisposable {
 
   /** Runs an attack while an innocent client sends itself messages. Rejects if one is lost or the server's process ends. */
   during(attack: () => Promise<void>): Promise<Harm> {
-    return Promise.race([this.#measure(attack), this.#died]);
+    const died = this.#program.exit.then((exit) =>
+      Promise.reject(new Error(`the server's process ended with ${exit}`)),
+    );
+    return Promise.race([this.#measure(attack), died]);
   }
 
   async #measure(attack: () => Promise<void>): Promise<Harm> {
-    await using innocent = await InnocentClient.connect({ serviceUrl: this.serviceUrl, pid: this.#child.pid ?? 0 });
+    await using innocent = await InnocentClient.connect({ serviceUrl: this.serviceUrl, pid: this.#program.pid });
     const latency = innocent.measure();
     try {
       await attack();
@@ -87,14 +81,12 @@ export class AttackedServer implements AsyncDisposable {
   }
 
   async #peakMemoryBytes(): Promise<number> {
-    this.#child.send("memory");
-    const [bytes] = (await once(this.#child, "message")) as [number];
-    return bytes;
+    this.#program.say("memory");
+    return Number(await this.#program.line());
   }
 
   /** Stops the server's process. */
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#child.kill("SIGKILL");
-    await this.#died.catch(() => undefined);
+    await this.#program.stop("SIGKILL");
   }
 }

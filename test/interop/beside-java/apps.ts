@@ -1,7 +1,4 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import {
   type Gap,
   MessageId,
@@ -11,6 +8,7 @@ import {
   stringSchema,
   type TableView,
 } from "@pulsewire/client";
+import { startProgram } from "../../support/program.ts";
 import { java, javaLibraries } from "../programs.ts";
 
 /** What a day can ask of an application. It uses default options, strings, and the subscription `s`. */
@@ -34,20 +32,16 @@ export async function startJavaApp(): Promise<App & AsyncDisposable> {
   const here = import.meta.dirname;
   const flags = ["-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"];
   const args = [...flags, "-cp", javaLibraries, join(here, "App.java")];
-  // It ends with its input, and so with this process.
-  const child = spawn("java", args, { stdio: ["pipe", "pipe", "inherit"] });
-  const ended = once(child, "close");
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const program = startProgram("java", args, { input: "pipe" });
   const app: App = async (...order) => {
-    child.stdin.write(`${order.join(" ")}\n`);
-    const { value: line = "the program has ended" } = await lines.next();
+    program.say(order.join(" "));
+    const line = await program.line();
     if (!line.startsWith("ok ")) throw new Error(`Java cannot ${order[0]}: ${line}`);
     return line === "ok " ? [] : line.slice(3).split(",");
   };
   return Object.assign(app, {
     async [Symbol.asyncDispose]() {
-      child.stdin.end();
-      await ended;
+      await program.endInput();
     },
   });
 }

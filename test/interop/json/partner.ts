@@ -1,7 +1,5 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
+import { startProgram } from "../../support/program.ts";
 import { java, javaLibraries, python, pythonCommand } from "../programs.ts";
 
 /** An official client with some classes, and samples of each. */
@@ -25,23 +23,19 @@ const PARTNERS = {
   python: { program: python, command: pythonCommand, args: [join(here, "json_partner.py")] },
 };
 
-/** Starts a partner. It ends with its input, and so with this process. */
 export async function startPartner(language: "java" | "python", serviceUrl: string): Promise<Partner> {
   const { program, command, args } = PARTNERS[language];
   await program.prepare();
-  const child = spawn(command, [...args, serviceUrl], { stdio: ["pipe", "pipe", "inherit"] });
-  const ended = once(child, "close");
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const partner = startProgram(command, [...args, serviceUrl], { input: "pipe" });
   return {
     async ask(command, type, topic = "-") {
-      child.stdin.write(`${command} ${type} ${topic}\n`);
-      const { value: line = "the program has ended" } = await lines.next();
+      partner.say(`${command} ${type} ${topic}`);
+      const line = await partner.line();
       if (!line.startsWith("ok ")) throw new Error(`${language} cannot ${command}: ${line}`);
       return line.slice(3);
     },
     async stop() {
-      child.stdin.end();
-      await ended;
+      await partner.endInput();
     },
   };
 }

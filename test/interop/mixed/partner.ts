@@ -1,6 +1,5 @@
-import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
+import { startProgram } from "../../support/program.ts";
 import { v5Libraries } from "../programs.ts";
 import type { Receipts } from "./receipts.ts";
 
@@ -32,13 +31,8 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
   const logging = [`${log}.defaultLogLevel=off`, `${log}.log.org.apache.pulsar.client.impl.ClientCnx=info`];
   const program = join(import.meta.dirname, "Partner.java");
   const args = ["-Xmx512m", ...logging, "-cp", v5Libraries, program, topic, `${keys}`, ...streams];
-  const child = spawn("java", args, {
-    stdio: ["pipe", "pipe", "pipe"],
-    env: { ...process.env, PULSAR_URL: serviceUrl },
-  });
   const ready = Promise.withResolvers<void>();
   const sent = Promise.withResolvers<string[]>();
-  const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
   // Failures are reported when the promises are awaited.
   for (const { promise } of [ready, sent]) promise.catch(() => undefined);
   const rejected = new Set<string>();
@@ -49,9 +43,7 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
     ready.reject(error);
     sent.reject(error);
   };
-  child.once("error", (error) => fail(String(error)));
-  child.once("close", (code) => fail(`the official client ended with ${code}`));
-  createInterface({ input: child.stdout }).on("line", (line) => {
+  const output = (line: string): void => {
     const [word = "", key = "", value = "", time = ""] = line.split(" ");
     if (word === "ready") ready.resolve();
     else if (word === "sent") sent.resolve(valuesUpTo(Number(key)).filter((v) => !rejected.has(v)));
@@ -63,24 +55,25 @@ export function startPartner({ serviceUrl, topic, keys, streams, receipts }: Par
       const isLate = word === "stream" && late.delete(value);
       receipts.add(word, { client: "official", key, value, timeMs: Number(time), isLate });
     }
-  });
+  };
   let disconnections = 0;
-  createInterface({ input: child.stderr }).on("line", (line) => {
+  const errors = (line: string): void => {
     logged.push(line);
     if (line.includes(" Disconnected ")) disconnections++;
-  });
+  };
+  const partner = startProgram("java", args, { env: { PULSAR_URL: serviceUrl }, input: "pipe", output, errors });
+  void partner.exit.then((exit) => fail(`the official client ended with ${exit}`));
   return {
     ready: ready.promise,
     get disconnections() {
       return disconnections;
     },
     stopSending() {
-      child.stdin.write("\n");
+      partner.say("");
       return sent.promise;
     },
-    end() {
-      child.stdin.end();
-      return ended;
+    async end() {
+      await partner.endInput();
     },
   };
 }

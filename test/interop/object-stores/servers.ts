@@ -1,12 +1,12 @@
 // Runs storage servers that others wrote on loopback. Installs each outside the checkout when it is first needed.
-import type { ChildProcess } from "node:child_process";
+
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { writeServiceAccountKey } from "../../../packages/server/src/offload/stores/service-account-fixture.ts";
-import { spawnBound } from "../../support/bound-process.ts";
 import { must } from "../../support/process.ts";
+import { type Program, startProgram } from "../../support/program.ts";
 import { freePort } from "../../support/real-broker.ts";
 
 const HOME = join(homedir(), ".cache", "pulsewire", "object-stores");
@@ -108,30 +108,32 @@ export async function startObjectStore(name: ServerName, parent: string): Promis
   // MinIO uses each folder as a bucket.
   await mkdir(name === "minio" ? join(data, BUCKET) : data, { recursive: true });
   const port = await freePort();
-  const child = spawnBound(join(home, "server"), kind.args(port, data), { cwd: data, env: kind.env, output: "ignore" });
-  const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));
+  const child = startProgram(join(home, "server"), kind.args(port, data), {
+    cwd: data,
+    env: kind.env,
+    output: "ignore",
+  });
   const stop = async (): Promise<void> => {
-    child.kill("SIGKILL");
-    await ended;
+    await child.stop("SIGKILL");
     await rm(folder, { recursive: true });
   };
   const endpoint = `http://127.0.0.1:${port}${kind.path ?? ""}`;
   try {
     const own = await whenReady(child, () => kind.prepare(endpoint, folder));
     const settings = { ...own, managedLedgerOffloadBucket: BUCKET, managedLedgerOffloadServiceEndpoint: endpoint };
-    return { endpoint, pid: child.pid as number, settings, [Symbol.asyncDispose]: stop };
+    return { endpoint, pid: child.pid, settings, [Symbol.asyncDispose]: stop };
   } catch (cause) {
     await stop();
     throw new Error(`${name} is not ready at ${endpoint}`, { cause });
   }
 }
 
-async function whenReady<T>(child: ChildProcess, prepare: () => Promise<T>): Promise<T> {
+async function whenReady<T>(child: Program, prepare: () => Promise<T>): Promise<T> {
   for (const endMs = Date.now() + READY_MS; ; await setTimeout(100)) {
     try {
       return await prepare();
     } catch (error) {
-      if (child.exitCode !== null || Date.now() > endMs) throw error;
+      if (child.hasEnded || Date.now() > endMs) throw error;
     }
   }
 }

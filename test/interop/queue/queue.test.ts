@@ -1,19 +1,17 @@
 // Worker processes keep the promises of a queue through kills, deployments and unloads.
 
-import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { MessageId, PulsarClient, tokenFileAuthentication } from "@pulsewire/client";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { applied, newNamespace, siteOf, useModules } from "../../commands/tools/apply/apply-fixture.ts";
 import { startLockedCluster } from "../../packaging/production/locked-cluster.ts";
-import { spawnBound } from "../../support/bound-process.ts";
 import { bundle } from "../../support/bundle.ts";
 import { startOurServer } from "../../support/process.ts";
+import { startProgram } from "../../support/program.ts";
 import { forSuite } from "../../support/suite-options.ts";
 import { startVersion } from "../versions/start-version.ts";
 
@@ -46,31 +44,29 @@ async function startQueue(server, options = {}) {
   let isOver = false;
   onTestFinished(() => {
     isOver = true;
-    for (const child of children) child.kill("SIGKILL");
+    for (const child of children) void child.stop("SIGKILL");
     return client.close();
   });
 
   /** Resolves once the worker runs. With `restarts`, a new one follows each one that dies. */
   async function work(concurrency, restarts = false) {
     const given = JSON.stringify({ serviceUrl: server.serviceUrl, name: jobs.name, options, concurrency });
-    const child = spawnBound(process.execPath, [WORKER, given], { errors: "pipe" });
     const own = [];
     const ready = Promise.withResolvers();
+    const output = (line) => {
+      for (const list of [own, events]) list.push(JSON.parse(line));
+      ready.resolve();
+    };
+    const child = startProgram(process.execPath, [WORKER, given], { output, errors: "ignore" });
     children.add(child);
-    child.stderr.resume();
-    const exited = once(child, "exit").then(([code]) => {
+    void child.exit.then(() => {
       children.delete(child);
       events.push({ type: "exit" });
       if (restarts && !isOver) void work(concurrency, true);
-      return code;
-    });
-    createInterface({ input: child.stdout }).on("line", (line) => {
-      for (const list of [own, events]) list.push(JSON.parse(line));
-      ready.resolve();
     });
     await ready.promise;
     const of = (type) => own.filter((event) => event.type === type);
-    const kill = (signal) => child.kill(signal) && exited;
+    const kill = (signal) => child.stop(signal);
     return { of, kill, running: () => of("start").length - of("end").length };
   }
 

@@ -1,15 +1,15 @@
 // Follows the README, the start page and "Local development" with the packages as they ship, and looks at the result in Chromium.
-import { once } from "node:events";
+
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
-import { spawnBound } from "../../support/bound-process.ts";
 import { root } from "../../support/bundle.ts";
 import { launchChromium } from "../../support/chromium.ts";
 import { outputOf, userEnvironment } from "../../support/process.ts";
+import { startProgram } from "../../support/program.ts";
 import { freePort } from "../../support/real-broker.ts";
 import { runsAll } from "../../support/suite-options.ts";
 import { installWithTarballs, pack } from "../../support/tarballs.ts";
@@ -44,15 +44,14 @@ class Project {
 
   /** Runs a script. Returns the function that presses Ctrl-C, and waits until no process has the terminal open. */
   start(script = "dev"): () => Promise<void> {
-    const child = spawnBound("npm", ["run", script], { cwd: this.folder, env: userEnvironment(), errors: "pipe" });
-    for (const stream of [child.stdout, child.stderr]) {
-      stream?.setEncoding("utf8").on("data", (text) => (this.#output += stripVTControlCharacters(text)));
-    }
-    const closed = once(child, "close");
-    const stop = async (): Promise<void> => {
-      if (child.exitCode === null && child.signalCode === null) process.kill(-(child.pid as number), "SIGINT");
-      await closed;
-    };
+    const output = (line: string): string => (this.#output += `${stripVTControlCharacters(line)}\n`);
+    const npm = startProgram("npm", ["run", script], {
+      cwd: this.folder,
+      env: userEnvironment(),
+      output,
+      errors: output,
+    });
+    const stop = async (): Promise<void> => void (await npm.stopGroup("SIGINT"));
     onTestFinished(stop);
     return stop;
   }

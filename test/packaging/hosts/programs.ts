@@ -1,14 +1,14 @@
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { startProgram } from "../../support/program.ts";
 
 /** Only ends a wait that hangs. */
 const PATIENCE_MS = 90_000;
 
 /** Starts a shell command. This process fails if the command ends. */
 export function serve(command: string): void {
-  spawn(command, { shell: true, stdio: ["ignore", "inherit", "inherit"] }).on("exit", (code) => {
+  void startProgram("sh", ["-c", command], { output: "inherit" }).exit.then((code) => {
     throw new Error(`${command} ended with ${code}`);
   });
 }

@@ -1,13 +1,13 @@
 // Judges the servers and the script that the builds have made, and the container image.
+
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { resolve } from "node:path";
 import { text } from "node:stream/consumers";
-import { promisify } from "node:util";
 import { startCluster } from "@pulsewire/server";
 import { launchChromium } from "../../support/chromium.ts";
+import { startProgram } from "../../support/program.ts";
 import { issueCertificates } from "../production/authority.ts";
 import { eventually, listening, serve } from "./programs.ts";
 import { trips } from "./projects/trip.js";
@@ -72,7 +72,7 @@ export async function checkWorker(command: string): Promise<void> {
 export async function checkImage(): Promise<void> {
   const buildah = 'buildah --root "$PWD/storage" --runroot "$PWD/storage/run" --storage-driver vfs';
   const inside = `${buildah} run --isolation chroot pulsar --`;
-  const output = async (command: string) => (await promisify(execFile)("sh", ["-c", command])).stdout;
+  const output = (command: string) => startProgram("sh", ["-c", command], { errors: "pipe" }).result();
   const { Cmd, Healthcheck } = JSON.parse(await output(`${buildah} inspect --type image pulsewire:local`)).Docker
     .config;
   const health = `${inside} ${Healthcheck.Test.slice(1).join(" ")}`;

@@ -1,13 +1,14 @@
 // A small client for WebDriver. Playwright can drive only its own builds of Firefox and WebKit.
+
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { runSync } from "../../support/program.ts";
 import { eventually, listening } from "./programs.ts";
 
 export type BrowserName = "Firefox" | "WebKit";
 
 function capabilitiesOf(name: BrowserName): object {
   if (name === "WebKit") return {};
-  const binary = execFileSync("which", [process.env.FIREFOX ?? "firefox-esr"], { encoding: "utf8" }).trim();
+  const binary = runSync("which", [process.env.FIREFOX ?? "firefox-esr"]).trim();
   // geckodriver's own profile turns off telemetry and updates.
   return { "moz:firefoxOptions": { binary, args: ["--headless"] } };
 }

@@ -1,11 +1,11 @@
 // What a container engine and Testcontainers do for a set-up. Runs inside the namespaces of `enter.sh`.
+
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
+import { type Exit, onlyVariables, type Program, startProgram } from "../../support/program.ts";
 import { pipeBoth, TcpRelay } from "../../support/tcp-relay.ts";
 
 export type Environment = Record<string, string>;
@@ -25,23 +25,29 @@ function imageEnvironment(): Environment {
 
 /** A process in the container. */
 export class Running {
-  stdout = "";
-  stderr = "";
-  readonly exit: Promise<number | null>;
-  readonly #child;
+  readonly exit: Promise<Exit>;
+  readonly #program: Program;
 
-  constructor([program = "", ...args]: readonly string[], environment: Environment = {}) {
-    this.#child = spawn(program, args, { cwd: "/pulsar", env: { ...imageEnvironment(), ...environment } });
-    this.#child.stdout.on("data", (text) => (this.stdout += text));
-    this.#child.stderr.on("data", (text) => (this.stderr += text));
-    this.exit = once(this.#child, "close").then(([code]) => code);
+  constructor([command = "", ...args]: readonly string[], environment: Environment = {}) {
+    const env = onlyVariables({ ...imageEnvironment(), ...environment });
+    // Set-ups start servers in the background.
+    this.#program = startProgram(command, args, { cwd: "/pulsar", env, errors: "pipe", leavesChildren: true });
+    this.exit = this.#program.exit;
+  }
+
+  get stdout(): string {
+    return this.#program.stdout;
+  }
+
+  get stderr(): string {
+    return this.#program.stderr;
   }
 
   /** Polls a condition, as set-ups do. Rejects with the output if the process ends first. */
   async until(what: string, condition: () => unknown): Promise<void> {
     const endMs = Date.now() + PATIENCE_MS;
     while (!(await Promise.resolve(condition()).catch(() => false))) {
-      assert(this.#child.exitCode === null && Date.now() < endMs, `no ${what}:\n${this.stdout}${this.stderr}`);
+      assert(!this.#program.hasEnded && Date.now() < endMs, `no ${what}:\n${this.stdout}${this.stderr}`);
       await sleep(20);
     }
   }
@@ -64,8 +70,7 @@ export class Running {
   }
 
   async stop(): Promise<void> {
-    this.#child.kill("SIGTERM");
-    assert.equal(await this.exit, 0, this.stderr);
+    assert.equal(await this.#program.stop(), 0, this.stderr);
   }
 }
 

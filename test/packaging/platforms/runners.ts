@@ -1,4 +1,5 @@
 // Builds the cases against the installed packages, and runs them on each kind of platform.
+
 import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
@@ -6,9 +7,9 @@ import { extname, join } from "node:path";
 import { PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
 import { build } from "esbuild";
-import { spawnBound } from "../../support/bound-process.ts";
 import { launchChromium } from "../../support/chromium.ts";
 import { outputOf } from "../../support/process.ts";
+import { startProgram } from "../../support/program.ts";
 import { newProject, project } from "../kit.ts";
 import { type Addresses, type Results, ZSTD } from "./scene.ts";
 
@@ -130,16 +131,15 @@ export const firefox: Visit = async (url, posted, { closedPort }) => {
     ([name, value]) => `user_pref("network.proxy.${name}", ${JSON.stringify(value)});`,
   );
   const profile = newProject({ "user.js": [...lines, 'user_pref("network.dns.disabled", true);'].join("\n") });
-  const browser = spawnBound(
+  const browser = startProgram(
     process.env.FIREFOX ?? "firefox-esr",
     ["--headless", "--no-remote", "--profile", profile, url],
     { env: { HOME: profile }, output: "ignore", errors: "ignore" },
   );
-  const ended = once(browser, "exit").then(([code]) => ({
+  const ended = browser.exit.then((code) => ({
     uncaught: `Firefox ended with ${code}. Install firefox-esr, or set FIREFOX to its path`,
   }));
   const results = await Promise.race([posted, ended]);
-  browser.kill();
-  await ended;
+  await browser.stop();
   return results;
 };

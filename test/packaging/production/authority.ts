@@ -1,6 +1,6 @@
-import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { runSync } from "../../support/program.ts";
 
 // Unlike `openssl x509`, `openssl ca` takes the end of a certificate in seconds.
 const SETTINGS = `
@@ -26,8 +26,7 @@ subjectAltName = DNS:localhost, IP:127.0.0.1
  * Further calls with the same folder renew them. The authority keeps its key, and the broker gets a new one.
  */
 export function issueCertificates(folder: string, end: Date): Record<"ca.crt" | "tls.crt" | "tls.key", string> {
-  const openssl = (line: string): string =>
-    execFileSync("openssl", line.split(" "), { cwd: folder, encoding: "utf8", stdio: "pipe" });
+  const openssl = (line: string): string => runSync("openssl", line.split(" "), { cwd: folder });
   const request = (name: string): string =>
     openssl(`req -newkey rsa:2048 -nodes -subj /CN=${name} -keyout ${name}.key -out ${name}.csr`);
   const read = (name: string): string => readFileSync(join(folder, name), "utf8");

@@ -69,7 +69,7 @@ async function startSite(gatewayPort: number): Promise<string> {
 
 async function startGateway(): Promise<void> {
   const gateway = spawnCli("gateway", "--public", "--json", ...gatewayFlags.split(" "));
-  expect(await gateway.line(), gateway.errors()).toContain("/ws/binary");
+  expect(await gateway.line()).toContain("/ws/binary");
 }
 
 beforeAll(async () => {

@@ -134,7 +134,7 @@ describe("the console, through the gateway and below a path,", () => {
   beforeAll(async () => {
     await outputOf(process.execPath, ["packages/console/scripts/build.mjs", "--if-needed"], root);
     const gateway = spawnCli("gateway", "--json", "--port", "0", "--http-port", `${cluster.gatewayPort}`);
-    expect(await gateway.line(), gateway.errors()).toContain("adminUrl");
+    expect(await gateway.line()).toContain("adminUrl");
   });
 
   async function open(): Promise<ConsolePage> {

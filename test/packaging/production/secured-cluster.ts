@@ -1,13 +1,13 @@
 // Starts Pulsar as companies run it: nginx → Pulsar's proxy → a broker, with tokens and a private authority.
-import { once } from "node:events";
+
 import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
-import { spawnBound } from "../../support/bound-process.ts";
 import { must } from "../../support/process.ts";
+import { startProgram } from "../../support/program.ts";
 import { freePort, realPulsarHome, startRealBroker, startRealProxy } from "../../support/real-broker.ts";
 
 const NGINX = process.env.NGINX ?? "/usr/sbin/nginx";
@@ -132,11 +132,9 @@ export async function startNginx(port: number, locations: string): Promise<() =>
       }
     }`;
   await writeFile(join(folder, "nginx.conf"), settings);
-  const child = spawnBound(NGINX, ["-p", folder, "-c", "nginx.conf", "-e", "stderr"], { output: "ignore" });
-  const ended = once(child, "exit");
+  const child = startProgram(NGINX, ["-p", folder, "-c", "nginx.conf", "-e", "stderr"], { output: "ignore" });
   return async () => {
-    child.kill("SIGKILL");
-    await ended;
+    await child.stop("SIGKILL");
     await rm(folder, { recursive: true, force: true });
   };
 }

@@ -1,7 +1,6 @@
-import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
-import { spawnBound } from "../../support/bound-process.ts";
 import { root } from "../../support/bundle.ts";
+import { type Program, startProgram } from "../../support/program.ts";
 
 export const RECIPES: string = join(root, "examples/postgres");
 /** Lets the examples, and the programs that they start, import the sources of the packages. */
@@ -9,35 +8,30 @@ export const FROM_SOURCES: NodeJS.ProcessEnv = { NODE_OPTIONS: "--conditions=sou
 
 /** A program of `examples/postgres` that starts again a second after each exit. */
 export class SupervisedRecipe implements Disposable {
-  /** What each of its processes has printed. */
-  readonly logs: string[] = [];
-  #child: ChildProcess | undefined;
+  readonly #processes: Program[] = [];
+  #isDisposed = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(program: "relay" | "projection", env: NodeJS.ProcessEnv) {
     this.#start(`src/${program}.ts`, { ...env, ...FROM_SOURCES });
   }
 
+  /** What each of its processes has printed. */
+  get logs(): string[] {
+    return this.#processes.map(({ stderr }) => stderr);
+  }
+
   [Symbol.dispose](): void {
+    this.#isDisposed = true;
     clearTimeout(this.#timer);
-    this.#child?.kill("SIGKILL");
-    this.#child = undefined;
+    void this.#processes.at(-1)?.stop("SIGKILL");
   }
 
   #start(file: string, env: NodeJS.ProcessEnv): void {
-    const index = this.logs.push("") - 1;
-    const child = spawnBound(process.execPath, [file], {
-      cwd: RECIPES,
-      env,
-      output: "ignore",
-      errors: "pipe",
-    });
-    this.#child = child;
-    child.stderr?.on("data", (chunk) => {
-      this.logs[index] += chunk;
-    });
-    child.once("exit", () => {
-      if (this.#child === child) this.#timer = setTimeout(() => this.#start(file, env), 1000);
+    const program = startProgram(process.execPath, [file], { cwd: RECIPES, env, output: "ignore", errors: "pipe" });
+    this.#processes.push(program);
+    void program.exit.then(() => {
+      if (!this.#isDisposed) this.#timer = setTimeout(() => this.#start(file, env), 1000);
     });
   }
 }

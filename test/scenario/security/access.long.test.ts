@@ -162,7 +162,7 @@ describe("with tokens and permissions", () => {
     const gateway = spawnCli("gateway", ...target, "--port", "0", "--http-port", "0");
     vi.unstubAllEnvs();
     let serviceUrl: string | undefined;
-    while (serviceUrl === undefined) serviceUrl = ((await gateway.line()) as string).match(/ws:\S+/)?.[0];
+    while (serviceUrl === undefined) serviceUrl = (await gateway.line()).match(/ws:\S+/)?.[0];
     expect(await attempts(serviceUrl, await token("reader"))).toEqual(["AuthorizationError", "ok"]);
     await using anonymous = new PulsarClient({ serviceUrl });
     await expect(anonymous.send("t", "m")).rejects.toMatchObject({ code: "AuthenticationError" });

@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { createPrivateKey } from "node:crypto";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -14,6 +13,7 @@ import { commonNameOf } from "@pulsewire/runtime";
 import { startCluster } from "@pulsewire/server";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { runCli, runCliUntil } from "../../../packages/server/src/cli/cli-fixture.ts";
+import { runSync } from "../../support/program.ts";
 import { killAll, spawnCli } from "../../support/spawn-cli.ts";
 
 const root = mkdtempSync(join(tmpdir(), "pulsewire-renewal-"));
@@ -25,7 +25,7 @@ function certify(name) {
   mkdirSync(folder);
   const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 2 -nodes -keyout key -out cert";
   const names = ["-subj", `/CN=${name}`, "-addext", "subjectAltName=IP:127.0.0.1"];
-  execFileSync("openssl", [...request.split(" "), ...names], { cwd: folder, stdio: "ignore" });
+  runSync("openssl", [...request.split(" "), ...names], { cwd: folder });
   const [cert, key] = ["cert", "key"].map((file) => readFileSync(join(folder, file), "utf8"));
   return { name, folder, cert, key };
 }
@@ -203,7 +203,7 @@ it("the command renews PEM files and key stores", async () => {
   const own = mount(old);
   const store = join(root, "store.p12");
   const pack = ({ folder }) =>
-    execFileSync("openssl", `pkcs12 -export -in cert -inkey key -passout pass:secret -out ${store}`.split(" "), {
+    runSync("openssl", `pkcs12 -export -in cert -inkey key -passout pass:secret -out ${store}`.split(" "), {
       cwd: folder,
     });
   pack(old);

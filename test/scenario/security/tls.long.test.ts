@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,15 +7,14 @@ import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { type Authenticator, type Cluster, startCluster } from "@pulsewire/server";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Gateway } from "../../../packages/server/src/gateway/gateway.ts";
+import { runSync } from "../../support/program.ts";
 
 /** Creates a self-signed certificate for the given names. */
 function certificate(...names: string[]): { cert: string; key: string } {
   const folder = mkdtempSync(join(tmpdir(), "pulsewire-tls-"));
   const [cert, key] = [join(folder, "cert.pem"), join(folder, "key.pem")];
   const subject = ["-subj", "/CN=pulsewire", "-addext", `subjectAltName=${names.join(",")}`, "-days", "2", "-nodes"];
-  execFileSync("openssl", ["req", "-x509", "-newkey", "rsa:2048", ...subject, "-keyout", key, "-out", cert], {
-    stdio: "ignore",
-  });
+  runSync("openssl", ["req", "-x509", "-newkey", "rsa:2048", ...subject, "-keyout", key, "-out", cert]);
   const pair = { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") };
   rmSync(folder, { recursive: true });
   return pair;
@@ -180,7 +178,7 @@ describe("a certificate from an intermediate authority", () => {
     const issue = (name, more = "") => {
       const key = `-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout ${name}.key`;
       const line = `req -x509 ${key} -out ${name}.crt -subj /CN=${name} ${more}`;
-      execFileSync("openssl", line.trim().split(" "), { cwd, stdio: "ignore" });
+      runSync("openssl", line.trim().split(" "), { cwd });
       issued[name] = readFileSync(join(cwd, `${name}.crt`), "utf8");
     };
     issue("root");

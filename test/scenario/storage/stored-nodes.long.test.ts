@@ -123,7 +123,7 @@ describe("the bookies of a data directory", { timeout: 60_000 }, () => {
       `--data-dir=${at("data")}`,
       `--set=journalDirectory=${at("journal")}`,
     );
-    const { controlUrl } = JSON.parse((await cli.line()) ?? cli.errors());
+    const { controlUrl } = JSON.parse(await cli.line());
     await fetch(`${controlUrl}/seed`, { method: "POST", body: JSON.stringify(ORDERS) });
     await Promise.any([1, 2, 3].map(() => fetch(`${controlUrl}/bookies`, { method: "POST" })));
     await killAll();

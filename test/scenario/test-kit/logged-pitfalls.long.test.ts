@@ -6,7 +6,7 @@ afterEach(killAll);
 
 async function serve(...flags: string[]) {
   const server = spawnCli("--port", "0", "--http-port", "0", "--json", ...flags);
-  return { ...server, urls: JSON.parse((await server.line()) as string) };
+  return { server, urls: JSON.parse(await server.line()) };
 }
 
 async function subscribeLate(serviceUrl: string, topic: string, consumerName = "late"): Promise<void> {
@@ -16,7 +16,7 @@ async function subscribeLate(serviceUrl: string, topic: string, consumerName = "
 }
 
 it("logs each pitfall once and as text, also before a reset and at the end, and lists it in the control API", async () => {
-  const { urls, errors, child, exit } = await serve("--pitfalls", "--control-port", "0");
+  const { urls, server } = await serve("--pitfalls", "--control-port", "0");
   const listed = async (): Promise<unknown> => (await fetch(`${urls.controlUrl}/pitfalls`)).json();
   await subscribeLate(urls.serviceUrl, "first", "\u009b2J\u202e");
   expect(await listed()).toMatchObject([{ code: "missed-before-subscription", subscription: "billing" }]);
@@ -25,9 +25,8 @@ it("logs each pitfall once and as text, also before a reset and at the end, and 
   await fetch(`${urls.controlUrl}/reset`, { method: "POST" });
   expect(await listed()).toEqual([]);
   for (const topic of ["first", "third"]) await subscribeLate(urls.serviceUrl, topic);
-  child.kill("SIGINT");
-  expect(await exit).toBe(0);
-  expect(errors().match(/^Pitfall \S+ on [^,]+/gm)).toEqual(
+  expect(await server.stop("SIGINT")).toBe(0);
+  expect(server.stderr.match(/^Pitfall \S+ on [^,]+/gm)).toEqual(
     ["first", "second", "third"].map(
       (name) => `Pitfall missed-before-subscription on persistent://public/default/${name}`,
     ),

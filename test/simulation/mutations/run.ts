@@ -1,8 +1,9 @@
 // Adds known defects to the product, one at a time, and checks that the simulation finds each of them.
-import { execFile } from "node:child_process";
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildEdited, type Edit } from "../../support/edited-program.ts";
+import { startProgram } from "../../support/program.ts";
 import { exitCodeOf, readArguments, wholeArgument, wrongUsage } from "../../support/run-arguments.ts";
 import { KINDS } from "../run-options.ts";
 import type { Mutation } from "./mutation.ts";
@@ -43,7 +44,7 @@ interface Ran {
   output: string;
 }
 
-function run(program: string, of: Mutation["of"], first: number, seeds: number): Promise<Ran> {
+async function run(program: string, of: Mutation["of"], first: number, seeds: number): Promise<Ran> {
   const given = [
     "--of",
     of,
@@ -56,12 +57,10 @@ function run(program: string, of: Mutation["of"], first: number, seeds: number):
     "--stop",
     "--quiet",
   ];
-  return new Promise((resolve) => {
-    execFile(process.execPath, [program, ...given], { timeout: PROCESS_MS_MAX }, (error, stdout, stderr) => {
-      const code = error === null ? 0 : typeof error.code === "number" ? error.code : -1;
-      resolve({ code, output: stdout + stderr });
-    });
-  });
+  const simulation = startProgram(process.execPath, [program, ...given], { errors: "pipe" });
+  using _timer = setTimeout(() => simulation.stop(), PROCESS_MS_MAX);
+  const exit = await simulation.exit;
+  return { code: typeof exit === "number" ? exit : -1, output: simulation.stdout + simulation.stderr };
 }
 
 interface Verdict {

@@ -1,8 +1,8 @@
-import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { runSync } from "../program.ts";
 import { changedLines, unreachedLines } from "./changed-lines.ts";
 
 const TEN = Array.from({ length: 10 }, (_, index) => `export const line${index + 1} = true;\n`).join("");
@@ -10,7 +10,7 @@ const TEN = Array.from({ length: 10 }, (_, index) => `export const line${index +
 function repositoryWith(files) {
   const cwd = mkdtempSync(join(tmpdir(), "pulsewire-mutants-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const git = (...words) => execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@a", ...words], { cwd });
+  const git = (...words) => runSync("git", ["-c", "user.name=a", "-c", "user.email=a@a", ...words], { cwd });
   const write = (texts) => {
     for (const [file, text] of Object.entries(texts)) {
       mkdirSync(dirname(join(cwd, file)), { recursive: true });

@@ -1,29 +1,35 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../bundle.ts";
+import { runSync, trySync } from "../program.ts";
 import type { Mutant } from "./instrument.ts";
 
 /** The numbers of lines, by the path of their file from the root of the repository. */
 export type Lines = ReadonlyMap<string, ReadonlySet<number>>;
 
-const SOURCE = /^(protocol|packages\/(?!console\/)[^/]+)\/src\/.*(?<!\.test|\.d|-fixture)\.ts$/;
-const CLIENT_FIXTURES = "packages/client/src/testing/";
+const SOURCE = /^(protocol|packages\/[^/]+)\/src\/.*(?<!\.test|\.d|-fixture)\.ts$/;
+/** The client's fixtures, and the screens of the console with their hooks, which only its browser tests run. */
+const LEFT_OUT = /^packages\/(client\/src\/testing\/|console\/src\/(?!cluster\/)|console\/.*\/use-)/;
 
-const isSource = (file: string): boolean => SOURCE.test(file) && !file.startsWith(CLIENT_FIXTURES);
+const isSource = (file: string): boolean => SOURCE.test(file) && !LEFT_OUT.test(file);
 const numbersFrom = (first: number, length: number): number[] => Array.from({ length }, (_, index) => first + index);
 
+/** Returns all source files but the console's screens. */
+export function allSources(cwd: string = root): string[] {
+  const files = runSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], { cwd }).split("\0");
+  return files.filter((file) => isSource(file) && existsSync(join(cwd, file)));
+}
+
 /**
- * Returns the new and changed source lines of the working tree, in all packages but the console. A moved file counts only
+ * Returns the new and changed source lines of the working tree, except those of the console's screens. A moved file counts only
  * with its changes. Returns `undefined` if the commit is unknown.
  */
 export function changedLines(commit: string, cwd: string = root): Lines | undefined {
-  const options = { cwd, encoding: "utf8", maxBuffer: 2 ** 28 } as const;
-  const base = spawnSync("git", ["merge-base", "--end-of-options", "HEAD", commit], options);
-  if (base.status !== 0) return undefined;
-  const git = (...words: string[]): string => execFileSync("git", ["-c", "core.quotePath=false", ...words], options);
+  const base = trySync("git", ["merge-base", "--end-of-options", "HEAD", commit], { cwd });
+  if (base === undefined) return undefined;
+  const git = (...words: string[]): string => runSync("git", ["-c", "core.quotePath=false", ...words], { cwd });
   const format = ["--unified=0", "--inter-hunk-context=0", "--no-prefix", "--no-color", "--no-ext-diff"];
-  const diff = git("diff", ...format, "--find-renames", "-l0", base.stdout.trim(), "--", "protocol", "packages");
+  const diff = git("diff", ...format, "--find-renames", "-l0", base.trim(), "--", "protocol", "packages");
   const lines = new Map<string, Set<number>>();
   for (const section of diff.split(/^diff --git .*$/m)) {
     const file = /^\+\+\+ (.*?)\t?$/m.exec(section)?.[1] ?? "";

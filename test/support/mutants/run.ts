@@ -1,4 +1,4 @@
-// Changes the core, or new code, in one small place at a time, and checks that `npm test` notices. See README.md.
+// Changes the source in one small place at a time, and checks that `npm test` notices. See README.md.
 import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createVitest } from "vitest/node";
 import { root } from "../bundle.ts";
 import { exitCodeOf, readArguments, wholeArgument, wrongUsage } from "../run-arguments.ts";
-import { changedLines, type Lines, unreachedLines } from "./changed-lines.ts";
+import { allSources, changedLines, type Lines, unreachedLines } from "./changed-lines.ts";
 import { CORE } from "./core.ts";
 import { instrumented, type Mutant } from "./instrument.ts";
 import { hitsOf, judge, type TestFile, testsFor, type Verdict } from "./judge.ts";
@@ -15,6 +15,7 @@ import { TestProcess } from "./test-process.ts";
 const USAGE = `npm run suites -- mutants [options]
 
   --since COMMIT mutate the source lines that have changed since a commit, instead of the core
+  --all          mutate all sources but the console's screens, instead of the core
   --seed N       selects the sample (default 1)
   --mutants N    size of the sample (default 600, or 100 with --since)
   --only TEXT    mutate only an area, or files whose path contains the text; can be repeated
@@ -28,6 +29,7 @@ const USAGE = `npm run suites -- mutants [options]
 const { values } = readArguments(USAGE, {
   options: {
     since: { type: "string" },
+    all: { type: "boolean", default: false },
     seed: { type: "string", default: "1" },
     mutants: { type: "string" },
     only: { type: "string", multiple: true, default: [""] },
@@ -48,6 +50,8 @@ const changed: Lines | undefined =
     ? undefined
     : (changedLines(values.since) ??
       wrongUsage(`--since needs a commit of this repository, not "${values.since}"`, USAGE));
+if (changed !== undefined && values.all) wrongUsage("--since and --all exclude each other", USAGE);
+const isOfCore = changed === undefined && !values.all;
 const scratch = mkdtempSync(join(tmpdir(), "pulsewire-mutants-"));
 const runners = Array.from({ length: wholeArgument("--jobs", values.jobs, USAGE, 1) }, () => new TestProcess());
 
@@ -62,17 +66,16 @@ async function inParallel<T, R>(items: readonly T[], work: (item: T, runner: Tes
   return results;
 }
 
-/** Returns all mutants of the selected files, and tells the processes of the tests to load those files with them. */
+/** Returns all mutants of the selected files. */
 async function selectedMutants(): Promise<Mutant[]> {
+  const sources = values.all ? allSources() : [...(changed ?? CORE).keys()];
   const selected = (text: string): string[] => {
-    const files = [...(changed ?? CORE).keys()].filter((file) => CORE.get(file) === text || file.includes(text));
+    const files = sources.filter((file) => CORE.get(file) === text || file.includes(text));
     if (files.length > 0 || text === "") return files;
     const areas = [...new Set(CORE.values())].join(", ");
-    return wrongUsage(`"${text}" is in no path of the ${changed ? "change" : "core"}. Areas: ${areas}`, USAGE);
+    return wrongUsage(`"${text}" is in no selected path. Areas of the core: ${areas}`, USAGE);
   };
   const files = [...new Set(values.only.flatMap(selected))];
-  process.env.MUTANTS_FILES = join(scratch, "files.json");
-  writeFileSync(process.env.MUTANTS_FILES, JSON.stringify(files));
   const mutants: Mutant[] = [];
   for (const file of files) mutants.push(...(await instrumented(file)).mutants);
   return mutants;
@@ -80,8 +83,15 @@ async function selectedMutants(): Promise<Mutant[]> {
 
 const isWanted = ({ file, line }: Mutant): boolean => changed?.get(file)?.has(line) ?? true;
 
-/** Returns what the summary counts a mutant under: its area of the core, or the package of a change. */
-const groupOf = ({ file }: Mutant): string => (changed ? file.split("/src/")[0] : CORE.get(file)) as string;
+/** Tells the processes of the tests to load the files of these mutants with their switches, which slow them down. */
+function switchOn(mutants: readonly Mutant[]): void {
+  process.env.MUTANTS_FILES = join(scratch, "files.json");
+  writeFileSync(process.env.MUTANTS_FILES, JSON.stringify([...new Set(mutants.map(({ file }) => file))]));
+}
+
+/** Returns what the summary counts a mutant under: its area of the core, or the top folder of its package. */
+const groupOf = ({ file }: Mutant): string =>
+  (isOfCore ? CORE.get(file) : /^.+?\/src(\/[^/]+(?=\/))?/.exec(file)?.[0]) as string;
 
 function printUnreached(lines: Lines, mutants: readonly Mutant[], tests: readonly TestFile[]): void {
   const isReached = (mutant: Mutant): boolean =>
@@ -115,7 +125,7 @@ async function selectedTests(): Promise<TestFile[]> {
 }
 
 /** Ranks mutants by their content, so that a change elsewhere keeps most of a sample. */
-function sampleOf(mutants: readonly Mutant[]): Mutant[] {
+function ranked(mutants: readonly Mutant[]): Mutant[] {
   const seen = new Map<string, number>();
   const ranks = mutants.map(({ file, from, to }) => {
     const content = `${seed} ${file} ${from} ${to}`;
@@ -124,8 +134,8 @@ function sampleOf(mutants: readonly Mutant[]): Mutant[] {
       .update(`${content} ${seen.get(content)}`)
       .digest("hex");
   });
-  const chosen = new Set(ranks.toSorted().slice(0, sampleSize));
-  return mutants.filter((_, index) => chosen.has(ranks[index] as string));
+  const byRank = new Map(mutants.map((mutant, index) => [ranks[index] as string, mutant]));
+  return ranks.sort().map((rank) => byRank.get(rank) as Mutant);
 }
 
 function shortened(text: string, length: number): string {
@@ -149,16 +159,20 @@ async function main(): Promise<void> {
   const all = await selectedMutants();
   const wanted = all.filter(isWanted);
   if (changed !== undefined && wanted.length === 0) return console.log("no changed source line has a mutant");
+  // The surplus replaces the mutants that turn out to run only while their module loads.
+  const candidates = ranked(wanted).slice(0, Math.ceil(1.3 * sampleSize) + 20);
+  switchOn(changed === undefined ? candidates : all);
   const tests = await selectedTests();
   if (changed !== undefined) printUnreached(changed, all, tests);
   // A module is loaded once, so its constants cannot be switched.
-  const switchable = wanted.filter(
+  const switchable = candidates.filter(
     (mutant) =>
       !tests.some(({ hitsAtLoad }) => hitsOf(hitsAtLoad, mutant) > 0) ||
       tests.some(({ hits }) => hitsOf(hits, mutant) > 0),
   );
-  const sample = sampleOf(switchable);
-  console.log(`trying ${sample.length} of ${switchable.length} mutants with seed ${seed}`);
+  const chosen = new Set(switchable.slice(0, sampleSize));
+  const sample = wanted.filter((mutant) => chosen.has(mutant));
+  console.log(`trying ${sample.length} of ${wanted.length} mutants with seed ${seed}`);
   const verdicts = await inParallel(sample, async (mutant, runner) => {
     const verdict = await judge(mutant, testsFor(mutant, tests, budgetMs), runner);
     print(verdict);

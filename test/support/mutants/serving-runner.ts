@@ -103,7 +103,5 @@ export default class ServingRunner extends TestRunner {
       const outcome = await carryOut(JSON.parse(line), this);
       this.answer({ ...outcome, heapBytes: process.memoryUsage().heapUsed });
     }
-    // The program that gave the orders is gone. It has started Vitest in a process group of its own.
-    process.kill(0, "SIGKILL");
   }
 }

@@ -1,9 +1,9 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { root } from "../bundle.ts";
+import { type Program, startProgram } from "../program.ts";
 import type { Mutant } from "./instrument.ts";
 
 export interface Order {
@@ -30,7 +30,7 @@ export interface Outcome {
 export type Answer = { readonly isLoaded: true } | (Outcome & { readonly heapBytes: number });
 
 interface Started {
-  readonly vitest: ChildProcess;
+  readonly vitest: Program;
   readonly socket: Socket;
   readonly closed: Promise<undefined>;
   readonly lines: AsyncIterator<string>;
@@ -72,7 +72,7 @@ export class TestProcess {
     const { vitest, socket } = this.#started;
     this.#started = undefined;
     socket.destroy();
-    if (vitest.exitCode === null && vitest.signalCode === null) process.kill(-(vitest.pid as number), "SIGKILL");
+    void vitest.stopGroup("SIGKILL");
   }
 }
 
@@ -81,19 +81,12 @@ async function start(path: string): Promise<Started> {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
   const program = join(root, "node_modules", "vitest", "vitest.mjs");
-  const vitest = spawn(process.execPath, [program, "run", "--config", "test/support/mutants/vitest.config.ts", path], {
-    cwd: root,
-    env: { ...process.env, MUTANTS_PORT: `${(server.address() as AddressInfo).port}` },
-    stdio: ["ignore", "ignore", "pipe"],
-    detached: true,
-  });
-  let errors = "";
-  vitest.stderr.on("data", (text) => {
-    errors = (errors + text).slice(-4000);
-  });
-  const [socket] = await Promise.race([once(server, "connection"), once(vitest, "exit").then(() => [])]);
+  const args = [program, "run", "--config", "test/support/mutants/vitest.config.ts", path];
+  const env = { MUTANTS_PORT: `${(server.address() as AddressInfo).port}` };
+  const vitest = startProgram(process.execPath, args, { cwd: root, env, output: "ignore", errors: "pipe" });
+  const [socket] = await Promise.race([once(server, "connection"), vitest.exit.then(() => [])]);
   server.close();
-  if (socket === undefined) throw new Error(`Vitest has not started:\n${errors}`);
+  if (socket === undefined) throw new Error(`Vitest has not started:\n${vitest.stderr}`);
   const closed = new Promise<undefined>((resolve) => socket.on("close", () => resolve(undefined)));
   return { vitest, socket, closed, lines: createInterface(socket)[Symbol.asyncIterator]() };
 }

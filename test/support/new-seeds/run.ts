@@ -1,9 +1,8 @@
 // Runs the simulations of the client and the oracles of the tools with seeds that no earlier run has used. The gate's fixed seeds find nothing new.
-import { spawn } from "node:child_process";
+
 import { randomInt } from "node:crypto";
-import { once } from "node:events";
-import { createInterface } from "node:readline";
 import { root } from "../bundle.ts";
+import { startProgram } from "../program.ts";
 import { exitCodeOf, readArguments, wholeArgument } from "../run-arguments.ts";
 
 const USAGE = `npm run suites -- new-seeds [options]
@@ -26,31 +25,27 @@ const seed =
   values.seed === undefined ? randomInt(1_000_000, 2_000_000_000) : wholeArgument("--seed", values.seed, USAGE);
 
 /** Runs a script of npm and prints its output. Returns the commands that repeat its failures. */
-async function failuresOf(script: string, words: readonly string[], variables: object = {}): Promise<string[]> {
+async function failuresOf(
+  script: string,
+  words: readonly string[],
+  variables: NodeJS.ProcessEnv = {},
+): Promise<string[]> {
   const settings = Object.entries(variables).map(([name, value]) => `${name}=${value} `);
   const command = `${settings.join("")}npm run ${script} -- ${words.join(" ")}`;
   console.log(command);
   const args = [process.env.npm_execpath as string, "run", "--silent", script, "--", ...words];
-  const env = { ...process.env, ...variables };
-  const suite = spawn(process.execPath, args, { cwd: root, env, stdio: ["ignore", "pipe", "inherit"] });
-  const stop = (): void => {
-    suite.kill();
-  };
-  process.once("exit", stop);
   const replays: string[] = [];
-  createInterface(suite.stdout).on("line", (line) => {
+  const output = (line: string): void => {
     if (!line.includes("✓ test/oracles")) console.log(`  ${line}`);
     replays.push(...(/^\s*replay: (.+)/.exec(line)?.slice(1) ?? []));
     const oracle = /× (test\/oracles\/\S+) .*\(seed (\d+)\)/.exec(line);
     if (oracle) replays.push(`TEST_SEED=${oracle[2]} npm test -- ${oracle[1]}`);
-  });
-  const [status] = await once(suite, "close");
-  process.off("exit", stop);
+  };
+  const status = await startProgram(process.execPath, args, { cwd: root, env: variables, output }).exit;
   // A suite that crashes names no seed.
   return status !== 0 && replays.length === 0 ? [command] : replays;
 }
 
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(130));
 const failures: string[][] = [];
 for (const suite of SUITES)
   failures.push(await failuresOf("suites", [...suite, "--seed", `${seed}`, "--seeds", `${seeds}`]));

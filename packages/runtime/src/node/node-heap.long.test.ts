@@ -1,7 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
 import { expect, it } from "vitest";
+import { runSync } from "../../../../test/support/program.ts";
 
 const source = transformSync(readFileSync(new URL("node-heap.ts", import.meta.url), "utf8"), {
   loader: "ts",
@@ -34,6 +34,6 @@ it.each([
     1524,
   ],
 ])("offers three quarters of the room for old objects, with %s", (_, flags, NODE_OPTIONS, program, totalMb) => {
-  const stdout = execFileSync(process.execPath, flags, { input: program, env: { NODE_OPTIONS }, encoding: "utf8" });
+  const stdout = runSync(process.execPath, flags, { input: program, env: { NODE_OPTIONS } });
   expect(Math.abs(Number(stdout) - totalMb)).toBeLessThan(2);
 });

@@ -1,6 +1,6 @@
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { vi } from "vitest";
+import { runSync } from "../../../../test/support/program.ts";
 import type { Cluster } from "../index.ts";
 import { main } from "./main.ts";
 
@@ -9,7 +9,7 @@ export function createCertificate(folder: string): { certificate: string; tlsFla
   const [key, certificate] = [join(folder, "key.pem"), join(folder, "cert.pem")];
   const subject = ["-subj", "/CN=localhost", "-days", "2", "-nodes"];
   const files = ["-keyout", key, "-out", certificate];
-  execFileSync("openssl", ["req", "-x509", "-newkey", "rsa:2048", ...subject, ...files], { stdio: "ignore" });
+  runSync("openssl", ["req", "-x509", "-newkey", "rsa:2048", ...subject, ...files]);
   const tlsFlags = ["--set", `tlsCertificateFilePath=${certificate}`, "--set", `tlsKeyFilePath=${key}`];
   return { certificate, tlsFlags };
 }

@@ -76,8 +76,7 @@ export function testApply(site: () => Site, write: ReturnType<typeof useModules>
   it("succeeds in three simultaneous runs", async () => {
     const module = write(newNamespace(), SERVICE);
     const runs = [1, 2, 3].map(() => spawnCli("apply", module, ...site().flags));
-    for (const run of runs) run.child.stdout.resume();
-    for (const run of runs) expect(await run.exit, run.errors()).toBe(0);
+    for (const run of runs) expect(await run.exit, run.stderr).toBe(0);
     await applied(0, site(), module, "--check");
   });
 

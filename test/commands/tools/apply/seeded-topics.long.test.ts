@@ -117,7 +117,7 @@ describe("dev --topics", () => {
       expect(await backlogs(admin, `${NS}/orders`)).toEqual({ billing: 3, audit: 0 });
       expect((await admin.tenants.get("shop")).adminRoles).toEqual(["ops"]);
       await applied(0, site, "--check", path);
-      expect(noticeIn(await dev.stop())).toEqual([]);
+      expect(noticeIn(await dev.end())).toEqual([]);
     }
   });
 
@@ -154,7 +154,7 @@ describe("dev --topics", () => {
     expect(await first.admin.topics.list("public/default")).toContain(
       `persistent://public/default/port-${new URL(first.adminUrl).port}`,
     );
-    await first.dev.stop();
+    await first.dev.end();
     theirs(90);
     const { dev } = await start(folder, "--topics", own);
     expect(await dev.printed(/pulsewire (apply .*)\n/)).toMatch(/app\/topics.mjs \S*lib\/topics.mjs --admin-url/);
@@ -173,28 +173,28 @@ describe("dev --topics", () => {
         `export const orders = defineTopic("orders", { schema: jsonSchema(z.object({ id: z.number(), ${fields} })), setup: ${setup} });
          export const billing = defineSubscription({ topic: orders, subscription: "billing" }); ${more}`,
       );
-    await (await start(folder, "--topics", topicsWith("{ partitions: 2 }"))).dev.stop();
+    await (await start(folder, "--topics", topicsWith("{ partitions: 2 }"))).dev.end();
 
     const added = 'export const audit = defineSubscription({ topic: orders, subscription: "audit" });';
     const compatible = await start(folder, "--topics", topicsWith("{}", "note: z.string().optional()", added));
-    expect(noticeIn(await compatible.dev.stop())).toEqual([]);
+    expect(noticeIn(await compatible.dev.end())).toEqual([]);
 
     const changed = await start(folder, "--topics", topicsWith("{ policies: { messageTTL: 60 } }"));
     const command = await changed.dev.printed(/pulsewire (apply .*)\n/);
     expect(command).toContain(`--admin-url ${changed.adminUrl}`);
     expect((await runCli(...command.split(" ")))[0]).toBe(0);
     expect(await changed.admin.topics.getPolicy("orders", "messageTTL")).toBe(60);
-    expect(noticeIn(await changed.dev.stop()).join("\n")).toMatch(/^(?!.*--reset).*orders: .*messageTTL to 60/s);
+    expect(noticeIn(await changed.dev.end()).join("\n")).toMatch(/^(?!.*--reset).*orders: .*messageTTL to 60/s);
 
     const grown = topicsWith("{ partitions: 4 }");
     const conflicting = await start(folder, "--topics", grown);
     await conflicting.dev.printed(
       /orders: The topic has 2 partitions, and its setup has 4\.\n.*pulsewire apply .*\n.*--reset/,
     );
-    await conflicting.dev.stop();
+    await conflicting.dev.end();
     const reset = await start(folder, "--reset", "--topics", grown);
     expect(await reset.admin.topics.partitions("orders")).toBe(4);
-    await reset.dev.stop();
+    await reset.dev.end();
 
     const broken = await startDev(folder, "--reset", "--topics", topicsWith("{ partitons: 4 }")).ended;
     expect(broken).toEqual({ code: 1, output: expect.stringMatching(/^orders in .*partitons.*\n$/) });

@@ -1,8 +1,7 @@
-import { execFile } from "node:child_process";
 import { Writable } from "node:stream";
-import { promisify } from "node:util";
 import { expect, it, vi } from "vitest";
 import { CLI_PROGRAM } from "../../../support/cli-program.ts";
+import { startProgram } from "../../../support/program.ts";
 import { Terminal } from "./messages-fixture.ts";
 
 const terminal = new Terminal();
@@ -118,8 +117,8 @@ it.runIf(process.platform === "linux")("ends quietly when head has closed the pi
     "--url",
     terminal.cluster.serviceUrl,
   ];
-  const result = await promisify(execFile)("bash", ["-o", "pipefail", "-c", '"$@" | head -1', "bash", ...args]);
-  expect({ ...result }).toEqual({ stdout: "0\n", stderr: "" });
+  const shell = startProgram("bash", ["-o", "pipefail", "-c", '"$@" | head -1', "bash", ...args], { errors: "pipe" });
+  expect([await shell.result(), shell.stderr]).toEqual(["0\n", ""]);
 });
 
 it.runIf(process.platform === "linux").each(['"$@"', '"$@" | cat'])(
@@ -140,13 +139,14 @@ it.runIf(process.platform === "linux").each(['"$@"', '"$@" | cat'])(
       terminal.cluster.serviceUrl,
     ];
     const run = (...flags: string[]) =>
-      promisify(execFile)("bash", ["-o", "pipefail", "-c", script, "bash", ...tail, ...flags]);
-    await expect(run()).rejects.toMatchObject({
-      code: 1,
-      stdout: "",
-      stderr: expect.stringContaining("--acknowledge"),
-    });
-    expect((await run("--acknowledge")).stdout).toBe("0\n1\n");
+      startProgram("bash", ["-o", "pipefail", "-c", script, "bash", ...tail, ...flags], { errors: "pipe" });
+    const refused = run();
+    expect([await refused.exit, refused.stdout, refused.stderr]).toEqual([
+      1,
+      "",
+      expect.stringContaining("--acknowledge"),
+    ]);
+    expect(await run("--acknowledge").result()).toBe("0\n1\n");
   },
 );
 

@@ -44,9 +44,8 @@ function connect(): Promise<Sides> {
 /** Starts to move the clients, and interrupts the command when it waits for a consumer. */
 async function interruptSwitch(): Promise<void> {
   const cli = spawnCli("move", ...addressesOf(source, target), "--switch");
-  await expect.poll(() => cli.errors()).toContain("Waiting for 1 topics");
-  cli.child.kill("SIGKILL");
-  await cli.exit;
+  await expect.poll(() => cli.stderr).toContain("Waiting for 1 topics");
+  await cli.stop("SIGKILL");
 }
 
 describe("a repeated move", () => {

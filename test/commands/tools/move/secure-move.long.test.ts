@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,6 +8,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
 import { connectToCluster } from "../../../../packages/server/src/cli/connect-to-cluster.ts";
 import { type RunningCluster, startRunningCluster } from "../../../../packages/server/src/cluster/running-cluster.ts";
+import { runSync } from "../../../support/program.ts";
 
 const SECRET = new Uint8Array(32).fill(7);
 const folder = mkdtempSync(join(tmpdir(), "pulsewire-move-"));
@@ -26,9 +26,7 @@ const tokenOf = (role: string): Promise<string> =>
 beforeAll(async () => {
   const subject = ["-subj", "/CN=pulsewire", "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost"];
   const files = ["-keyout", keyFile, "-out", certFile];
-  execFileSync("openssl", ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", ...subject, ...files], {
-    stdio: "ignore",
-  });
+  runSync("openssl", ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", ...subject, ...files]);
   writeFileSync(tokenFile, await tokenOf("admin"));
   const tls = { cert: readFileSync(certFile, "utf8"), key: readFileSync(keyFile, "utf8") };
   source = await startRunningCluster({ clusterName: "local", tls, connectToCluster });

@@ -1,9 +1,9 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
+import { runSync } from "../../../support/program.ts";
 import { type Side, startSide } from "../move/move-fixture.ts";
 
 const ODD = "it's $HOME; a b";
@@ -49,7 +49,7 @@ const WAYS: Readonly<Record<string, () => Promise<string[]>>> = {
 function commandIn(output: string): string[] {
   const [, command] = /`pulsewire ([^`]+)`/.exec(output) ?? [];
   expect(command, output).toBeDefined();
-  return execFileSync("bash", ["-c", `printf '%s\\0' ${command}`], { encoding: "utf8" })
+  return runSync("bash", ["-c", `printf '%s\\0' ${command}`])
     .split("\0")
     .slice(0, -1);
 }

@@ -52,7 +52,7 @@ it("the gateway stays below the path of the admin URL", async () => {
       " ",
     ),
   );
-  const { adminUrl } = JSON.parse((await gateway.line()) as string);
+  const { adminUrl } = JSON.parse(await gateway.line());
   const answer = await fetch(`${adminUrl}/admin/v2/tenants/acme`, { method: "DELETE" });
   expect(await answer.text()).toBe("/staging/admin/v2/tenants/acme");
   expect((await fetch(`${adminUrl}/admin/..%2F..%2Fadmin/v2/tenants`)).status).toBe(400);

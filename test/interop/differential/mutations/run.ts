@@ -1,7 +1,7 @@
 // Puts defects back into the product, one at a time and each in a process of its own, and checks that the random walks notice.
 
-import { execFile } from "node:child_process";
 import { buildEdited } from "../../../support/edited-program.ts";
+import { startProgram } from "../../../support/program.ts";
 import { startRealBroker } from "../../../support/real-broker.ts";
 import { exitCodeOf, readArguments, wholeArgument } from "../../../support/run-arguments.ts";
 import { MUTATIONS, type Mutation } from "./mutations.ts";
@@ -26,10 +26,9 @@ const steps = wholeArgument("--steps", values.steps, USAGE, 1);
 async function firstFailure(mutation: Mutation, real: string): Promise<string | undefined> {
   const program = await buildEdited({ entry: "test/interop/differential/run.ts", ...mutation });
   const args = [program, "--seed", "1", "--steps", String(steps), "--stop", "--real", real];
-  const output = await new Promise<string>((resolve) => {
-    execFile(process.execPath, args, { maxBuffer: 2 ** 26 }, (_, stdout, stderr) => resolve(stdout + stderr));
-  });
-  const [, walk, problem = ""] = /^FAIL walk (\d+).*?^ {2}\* (.*?)$/ms.exec(output) ?? [];
+  const walks = startProgram(process.execPath, args, { errors: "pipe" });
+  await walks.exit;
+  const [, walk, problem = ""] = /^FAIL walk (\d+).*?^ {2}\* (.*?)$/ms.exec(walks.stdout + walks.stderr) ?? [];
   return walk === undefined ? undefined : `walk ${walk}: ${problem.slice(0, 160)}`;
 }
 

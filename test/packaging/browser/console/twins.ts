@@ -1,15 +1,16 @@
 // Changes one tenant in the console, and its twin with the commands that the console offers.
-import { execFileSync } from "node:child_process";
+
 import { randomUUID } from "node:crypto";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
+import { runSync } from "../../../support/program.ts";
 import type { ConsolePage } from "./console-page.ts";
 
 /** Returns the arguments that bash passes to `pulsewire`. */
 export function argumentsOf(line: string): string[] {
-  const printed = execFileSync("bash", ["-c", `pulsewire() { printf '%s\\0' "$@"; }; ${line}`], { encoding: "utf8" });
+  const printed = runSync("bash", ["-c", `pulsewire() { printf '%s\\0' "$@"; }; ${line}`]);
   return printed.split("\0").slice(0, -1);
 }
 
