@@ -40,7 +40,7 @@ it("reports double messages that only the target's retention keeps, and none tha
     await source.admin.subscriptions.skipAll(topic, "billing");
     await expectCopies(target);
     await target.admin.namespaces.removePolicy("public/default", "retention");
-    expect(await target.move("--switch")).toMatchObject(NO_DIFFERENCE);
+    expect(await target.move(["--switch"])).toMatchObject(NO_DIFFERENCE);
   }));
 
 it("reports double messages that another subscription's backlog keeps, until the topic is copied again", () =>
@@ -48,7 +48,7 @@ it("reports double messages that another subscription's backlog keeps, until the
     await source.admin.subscriptions.skipAll(topic, "billing");
     await expectCopies(target);
     await target.admin.topics.deletePartitioned(topic, { force: true });
-    expect(await target.move("--switch")).toMatchObject(NO_DIFFERENCE);
+    expect(await target.move(["--switch"])).toMatchObject(NO_DIFFERENCE);
     expect((await target.admin.topics.internalStats(PARTITIONS[2])).numberOfEntries).toBe(5);
   }));
 
@@ -58,5 +58,5 @@ it("reports double messages after an interrupted switch", () =>
     await source.admin.namespaces.setPolicy("public/default", "properties", { "pulsewire-move": state });
     await expectCopies(target);
     const accepted = { code: 0, text: expect.stringContaining("All clients use") };
-    expect(await target.move("--switch", "--ignore-differences")).toMatchObject(accepted);
+    expect(await target.move(["--switch", "--ignore-differences"])).toMatchObject(accepted);
   }));
