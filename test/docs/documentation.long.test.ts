@@ -113,7 +113,7 @@ describe("documentation examples", () => {
 
   it("runs the first guides one after another on one cluster", async () => {
     await using cluster = await startCluster();
-    for (const guide of ["services", "schemas", "consuming", "sending", "rxjs"]) {
+    for (const guide of ["services", "schemas", "sending", "consuming", "coming-from-java", "rxjs"]) {
       const blocks = blocksOf(`docs/guides/${guide}.md`);
       const printed = await runBlocks(`in-turn-${guide}`, blocks, cluster);
       expect(printed, guide).toEqual(expect.arrayContaining(promisedOutputs(blocks)));
@@ -126,6 +126,12 @@ describe("documentation examples", () => {
     await using cluster = await startCluster({ pitfalls: true });
     expect(await runBlocks("client-README.md", blocks, cluster)).toEqual(["42 apples"]);
     expect(pitfalls).toEqual([]);
+  });
+
+  it("README.md prints an event and a job from one file", async () => {
+    const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
+    await import("../../examples/start/hello.mts");
+    expect(log.mock.calls.flat()).toEqual(["a visit to /cart", "a mail to ada@example.com"]);
   });
 
   it("README.md shows a new message in a page", async () => {

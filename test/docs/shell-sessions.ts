@@ -136,6 +136,10 @@ export const SESSIONS: Readonly<Record<string, Session>> = {
     ],
     prints: ["export const ordersSchema"],
   },
+  "docs/guides/schemas.md": {
+    steps: ["start", 0, 1, "pulsewire admin namespaces get-schema-compatibility-strategy public/default"],
+    prints: ["BACKWARD"],
+  },
   "docs/guides/security.md": {
     steps: [0, 1, 2, "pulsewire admin namespaces permissions shop/orders"],
     prints: ["web"],

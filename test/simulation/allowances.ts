@@ -25,7 +25,7 @@ const LIST = {
     excuses: "On Key_Shared, a message overtakes one of its key if either is in a batch that starts with another key.",
     limitOf: "Pulsar",
     because: "A broker dispatches a batch as a whole, by a single key.",
-    source: "guides/sending.md#batches-and-order",
+    source: "reference/producers.md#batches-and-order",
   },
   selectiveReplication: {
     of: ["regions"],
@@ -291,7 +291,7 @@ const LIST = {
     excuses: "A producer whose name is taken waits 10 seconds, or 90 on Pulsar 2.10.",
     limitOf: "Pulsar",
     because: "A broker keeps the name for the producer's own dead connection until it notices that it is dead.",
-    source: "guides/sending.md#another-topic-with-the-same-name",
+    source: "reference/producers.md#another-topic-with-the-same-name",
   },
   fencingRejectsWaiters: {
     of: ["clients"],
@@ -305,7 +305,7 @@ const LIST = {
     excuses: "The sends of a leader wait or fail after its rival has got the topic, or after a switch of clusters.",
     limitOf: "Pulsar",
     because: "A broker gives the topic to a waiting producer while the current one reconnects.",
-    source: "guides/sending.md#exclusive-access",
+    source: "reference/producers.md#exclusive-access",
   },
   tableNeedsRoundTrips: {
     of: ["clients"],
@@ -347,7 +347,7 @@ const LIST = {
     excuses: "A send fails together with an earlier one that has met an outage.",
     limitOf: "client",
     because: "A timeout also rejects the messages behind it, so that they can be sent again in order.",
-    source: "guides/sending.md#the-send-timeout",
+    source: "reference/producers.md#the-send-timeout",
   },
   droppedPartition: {
     of: ["clients"],
@@ -356,7 +356,7 @@ const LIST = {
     limitOf: "Pulsar",
     because:
       "The client chooses the partition, hears of a deletion only while it runs, and the broker refuses the producer.",
-    source: "guides/sending.md#another-topic-with-the-same-name",
+    source: "reference/producers.md#another-topic-with-the-same-name",
   },
   shortSendTimeout: {
     of: ["clients"],
@@ -370,7 +370,7 @@ const LIST = {
     excuses: "The time limit of a call that meets a freeze grows by an eighth, at least by 250 ms.",
     limitOf: "client",
     because: "The client gives the broker time to answer after the freeze.",
-    source: "guides/sending.md#the-send-timeout",
+    source: "reference/producers.md#the-send-timeout",
   },
   unusedToken: {
     of: ["clients"],
@@ -384,7 +384,7 @@ const LIST = {
     excuses: "A client with `autoClusterFailover` opens one more connection for each check of a cluster that is down.",
     limitOf: "client",
     because: "Its probes are connections.",
-    source: "guides/connecting.md",
+    source: "guides/credentials.md#failover-between-clusters",
   },
 } as const;
 

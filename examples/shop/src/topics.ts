@@ -1,4 +1,4 @@
-import { defineSubscription, defineTopic, jsonSchema, multiplierRedeliveryBackoff } from "@pulsewire/client";
+import { defineSubscription, defineTopic, jsonSchema } from "@pulsewire/client";
 import * as z from "zod";
 
 const Order = z.object({ id: z.string(), item: z.string() });
@@ -19,7 +19,7 @@ export const billing = defineSubscription({
   topic: orders,
   subscription: "billing",
   type: "Shared",
-  // Wait longer after each failure. After three attempts, an order becomes a dead letter.
-  negativeAckRedeliveryBackoff: multiplierRedeliveryBackoff({ minDelayMs: 1000 }),
+  // After three attempts, an order becomes a dead letter.
+  negativeAckRedeliveryDelayMs: 1000,
   deadLetterPolicy: { maxRedeliverCount: 2, deadLetterTopic: failedOrders },
 });

@@ -201,7 +201,7 @@ it("search lists a guide first for the words that people know from other systems
     monorepo: "/guides/local-development#in-a-monorepo",
     kafkajs: "/guides/job-queues#coming-from-bullmq-or-kafkajs",
     "exponential backoff": "/guides/job-queues#retry-with-exponential-backoff",
-    "exactly once": "/guides/services#process-exactly-once-in-a-transaction",
+    "exactly once": "/guides/transactions#process-exactly-once",
     retry: "/guides/job-queues#retry-with-exponential-backoff",
     quickstart: "/start#start-in-five-minutes",
     tutorial: "/start#start-in-five-minutes",

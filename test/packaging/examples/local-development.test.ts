@@ -92,6 +92,8 @@ it.runIf(runsAll).for(["README.md", "docs/start.md"])(
     await project.install();
     for (const [line] of text.matchAll(/^npm install [^.\n]+$/gm)) await project.run(line);
 
+    expect(await project.run("node hello.mts")).toContain("a visit to /cart\na mail to ada@example.com");
+
     project.start();
     await project.prints(/http:\S+console/);
     await project.run(command("pulsewire send .*plums.*"));

@@ -8,18 +8,23 @@ export type ProducerCryptoFailureAction = "FAIL" | "SEND";
 
 /** Options of producers for compression, chunking and encryption. */
 export interface ProducerPayloadOptions {
-  /** How entries are compressed. Unencrypted ones below 1 KiB are sent as they are. Default `NONE`. */
+  /**
+   * How entries are compressed. Unencrypted ones below 1 KiB are sent as they are. To send with ZSTD, a browser page
+   * downloads 190 KB. A consumer accepts messages of up to 256 MiB after decompression. Default `NONE`.
+   */
   compressionType?: CompressionName;
   /**
    * Splits messages that are larger than the broker's limit into chunks, which consumers reassemble. Disables batching.
-   * Default false.
+   * Acknowledging, redelivering and seeking apply to the whole message, also with an id from `id.toBytes()` and
+   * `MessageId.fromBytes`. Default false.
    */
   chunkingEnabled?: boolean;
   /** Maximum payload size of a chunk in bytes. 0 uses the broker's limit. Default 0. */
   chunkMaxMessageSize?: number;
   /**
    * The names of the public keys to encrypt messages with. The owner of any of them can read the messages. Needs
-   * `cryptoKeyReader`. Default: no encryption.
+   * `cryptoKeyReader`. Each producer creates an AES-256-GCM key, and replaces it every four hours. Each message carries
+   * that key, encrypted with each public key, as in the official clients. Default: no encryption.
    */
   encryptionKeys?: readonly string[];
   /** Returns the public keys named by `encryptionKeys`. See `fixedKeys`. */
