@@ -36,10 +36,14 @@ export interface PulsarClientOptions {
   serviceUrl?: string;
   /**
    * Chooses the cluster, and can switch to another one. Replaces `serviceUrl`. See `autoClusterFailover` and
-   * `controlledClusterFailover`.
+   * `controlledClusterFailover`. Your own provider needs `initial`, `start` and `close`.
    */
   serviceUrlProvider?: ServiceUrlProvider;
-  /** How the client authenticates, such as `tokenAuthentication(token)`. Default: no authentication. */
+  /**
+   * How the client authenticates, such as `tokenAuthentication(token)`. For your own method, pass an object with
+   * `methodName` and `authData()`. The client asks for credentials for each connection and HTTP request. Default: no
+   * authentication.
+   */
   authentication?: Authentication;
   /** Time limit in ms for operations such as lookups, subscribing and creating a producer. Default 30,000. */
   operationTimeoutMs?: number;
@@ -47,7 +51,8 @@ export interface PulsarClientOptions {
   connectionTimeoutMs?: number;
   /**
    * Interval in ms between pings to a broker. A connection ends if no data arrives between two pings. 0 disables pings,
-   * except after a timeout and for `client.reconnect()`. Default 30,000.
+   * except after a timeout and for `client.reconnect()`. On a slow link to Apache Pulsar over TCP or TLS, raise this
+   * interval and the broker's above the time that one message or batch takes. Default 30,000.
    */
   keepAliveIntervalMs?: number;
   /** First delay in ms before the client reconnects or repeats a request. Each further delay is twice as long. Default 100. */
@@ -100,7 +105,11 @@ export interface PulsarClientOptions {
   producerIdleTimeoutMs?: number;
   /** The advertised listener of the brokers to connect to. Default: the brokers' internal listener. */
   listenerName?: string;
-  /** Certificates and checks for TLS connections. Certificates with a plain URL are an error. */
+  /**
+   * Certificates and checks for TLS connections. Certificates with a plain URL are an error. If only some clusters of a
+   * failover use TLS, pass their certificates in `primaryTls`, `secondaryTls` or `clusterTls`. `ca` and `caFile`
+   * replace the platform's authorities. To trust both, pass `ca: getCACertificates()` from `node:tls` beside `caFile`.
+   */
   tls?: ClientTlsOptions;
   /**
    * Connects the client to the time and network of a test. Take it from `t.clientOptions` or `pageRuntime()`. Default:

@@ -7,13 +7,21 @@
  * @typeParam Topic - how the policy gives its topics: by name, or also as results of `defineTopic`
  */
 export interface DeadLetterPolicy<Topic = string> {
-  /** Number of redeliveries or retries before a message moves to the dead-letter topic. With 0, the first failure moves it. */
+  /**
+   * Number of redeliveries or retries before a message moves to the dead-letter topic. With 0, the first failure moves
+   * it. On a Shared subscription, or with `receive`, the message first waits for the retry delay once more, unless it
+   * uses the retry topic.
+   */
   maxRedeliverCount: number;
-  /** The dead-letter topic. Of a definition, only the name counts. Default `<topic>-<subscription>-DLQ`. */
+  /**
+   * The dead-letter topic. Of a definition, only the name counts. Set it if the subscription's name has a slash.
+   * `subscribe` rejects a topic that the consumer reads itself. Default `<topic>-<subscription>-DLQ`.
+   */
   deadLetterTopic?: Topic;
   /**
    * The topic that stores messages for `reconsumeLater`. Needs `retryEnable`. Of a definition, only the name counts.
-   * Default `<topic>-<subscription>-RETRY`.
+   * Give each subscription its own, or the subscriptions receive each other's letters. Set it if the subscription's
+   * name has a slash. Default `<topic>-<subscription>-RETRY`.
    */
   retryLetterTopic?: Topic;
   /**
