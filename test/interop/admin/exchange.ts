@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { TestRuntime } from "../../../packages/server/src/broker/connection/protocol-client-fixture.ts";
 
 /** A request to the admin REST API and the answer of a server. */
 export interface Exchange {
@@ -9,6 +10,12 @@ export interface Exchange {
   status: number;
   /** The body of the answer, parsed if it is JSON. Undefined if it is empty. */
   answer?: unknown;
+}
+
+/** A server that listens on real sockets, unless it has a runtime in memory. */
+export interface Server {
+  adminUrl: string;
+  runtime?: TestRuntime;
 }
 
 const fileOf = (name: string): string => join(import.meta.dirname, `${name}.jsonl`);
@@ -32,16 +39,14 @@ export function writeExchanges(name: string, exchanges: readonly Exchange[]): vo
 }
 
 /** Sends a request. Returns status 0 if the server does not answer in time. */
-export async function ask(adminUrl: string, { method, path, body }: Omit<Exchange, "status">): Promise<Exchange> {
+export async function ask(server: Server, { method, path, body }: Omit<Exchange, "status">): Promise<Exchange> {
   const request = { method, path, ...(body === undefined ? {} : { body }) };
   const headers = { "content-type": "application/json", accept: "application/json" };
   try {
-    const response = await fetch(`${adminUrl}${path}`, {
-      method,
-      headers,
-      ...(body === undefined ? {} : { body }),
-      signal: AbortSignal.timeout(20_000),
-    });
+    const url = `${server.adminUrl}${path}`;
+    const init = { method, headers, ...(body === undefined ? {} : { body }) };
+    const response = await (server.runtime?.network.fetch(new Request(url, init)) ??
+      fetch(url, { ...init, signal: AbortSignal.timeout(20_000) }));
     const text = await response.text();
     return { ...request, status: response.status, ...(text === "" ? {} : { answer: parsed(text) }) };
   } catch (error) {
