@@ -63,6 +63,8 @@ export interface BacklogStats {
   /** Number of times that messages were evicted because of each quota. */
   evictionsBySize: number;
   evictionsByAge: number;
+  /** The bytes that count towards the quota by size. 0 without that quota. */
+  sizeBytes: number;
   /** The quota by size, in bytes. -1 means no limit. */
   limitSize: number;
   /** The quota by age, in seconds. -1 means no limit. */

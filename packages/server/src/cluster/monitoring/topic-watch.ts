@@ -74,16 +74,16 @@ export class TopicWatch {
     }
   }
 
-  *#excessOf(topic: PersistentTopic, { name, backlog, backlogSize }: TopicStats): Iterable<Incident> {
+  *#excessOf(topic: PersistentTopic, { name, backlog }: TopicStats): Iterable<Incident> {
     if (backlog === undefined) return;
-    const { limitSize, limitTime, oldest, evictionsBySize, evictionsByAge } = backlog;
+    const { sizeBytes, limitSize, limitTime, oldest, evictionsBySize, evictionsByAge } = backlog;
     const nowMs = this.#clock.monotonicMs();
     const count = evictionsBySize + evictionsByAge;
     if (count > (this.#evictions.get(topic)?.count ?? 0)) this.#evictions.set(topic, { count, atMs: nowMs });
     const eviction = this.#evictions.get(topic);
     const excess = (detail: string): Incident => [`Topic ${quoted(name)} exceeds its backlog quota`, detail];
-    if (limitSize >= 0 && backlogSize >= limitSize)
-      yield excess(`It has ${backlogSize} bytes, and the limit is ${limitSize}`);
+    if (limitSize >= 0 && sizeBytes >= limitSize)
+      yield excess(`It has ${sizeBytes} bytes, and the limit is ${limitSize}`);
     else if (limitTime > 0 && (oldest?.ageSeconds ?? 0) > limitTime)
       yield excess(`A message is older than ${limitTime} s`);
     else if (eviction !== undefined && nowMs - eviction.atMs < this.#calmMs)

@@ -84,6 +84,7 @@ export class TopicQuotas implements TopicFeature {
   addStats(stats: TopicStats): void {
     const { destination_storage: size, message_age: age } = this.#topic.policies.backlogQuotas;
     stats.backlog = {
+      sizeBytes: size.limitSize < 0 ? 0 : this.#bytesOf(this.#slowest()),
       limitSize: size.limitSize,
       limitTime: age.limitTime,
       oldest: this.#oldest,
@@ -99,13 +100,15 @@ export class TopicQuotas implements TopicFeature {
       return [];
     }
     const slowest = this.#slowest();
-    const { ledger } = this.#topic;
-    const bytes = slowest === undefined ? 0 : bytesAfter(ledger.ledgers, slowest.cursor.markDeleted);
-    const isTooLarge = size.limitSize >= 0 && bytes >= size.limitSize;
+    const isTooLarge = size.limitSize >= 0 && this.#bytesOf(slowest) >= size.limitSize;
     return [
       ...(isTooLarge ? [{ type: "destination_storage", quota: size } as const] : []),
       ...((await this.#isTooOld(slowest, age)) ? [{ type: "message_age", quota: age } as const] : []),
     ];
+  }
+
+  #bytesOf(slowest: BacklogHolder | undefined): number {
+    return slowest === undefined ? 0 : bytesAfter(this.#topic.ledger.ledgers, slowest.cursor.markDeleted);
   }
 
   async #isTooOld(slowest: BacklogHolder | undefined, { limitTime }: BacklogQuota): Promise<boolean> {
