@@ -1,47 +1,127 @@
-import { describe, expect, it } from "vitest";
-import { parseSettingsOf } from "./setting-table.ts";
+import { expect, it } from "vitest";
+import {
+  count,
+  flag,
+  INT_MAX,
+  list,
+  megabytes,
+  orUnlimited,
+  parseSettingsOf,
+  positive,
+  positiveOrOff,
+  share,
+  text,
+} from "./setting-table.ts";
 
-interface Settings {
-  size: number;
-  rate: number;
-  on: boolean;
-  mode: string;
-}
+const OF = ["", "One", "org.example.Two"];
+const NO_NUMBERS = ["", " ", "x", true, null, [1], Number.NaN];
 
-const parse = (given: Readonly<Record<string, unknown>>): Settings =>
-  parseSettingsOf<Settings>(
-    {
-      size: [{ kind: "integer", min: 1, max: 1000 }, 10],
-      rate: [{ kind: "number", min: 0, max: 1 }, 0.5],
-      on: [{ kind: "boolean" }, false],
-      mode: [{ kind: "choice", of: ["slow", "fast"] }, "slow"],
-    },
-    given,
-  );
-
-describe("settings", () => {
-  it("have defaults", () => {
-    expect(parse({ on: undefined })).toEqual({ size: 10, rate: 0.5, on: false, mode: "slow" });
-  });
-
-  it("accept values of the right type, and strings that contain such values", () => {
-    expect(parse({ size: 5, rate: 0.1, on: true, mode: "fast" })).toEqual({
-      size: 5,
-      rate: 0.1,
-      on: true,
-      mode: "fast",
-    });
-    expect(parse({ size: "5", rate: "1e-1", on: "true" })).toMatchObject({ size: 5, rate: 0.1, on: true });
-  });
-
-  it.each([
-    [{ size: 0 }, "settings.size must be an integer from 1 to 1000, not 0"],
-    [{ size: "1.5" }, 'settings.size must be an integer from 1 to 1000, not "1.5"'],
-    [{ size: "" }, 'settings.size must be an integer from 1 to 1000, not ""'],
-    [{ rate: Number.NaN }, "settings.rate must be a number from 0 to 1, not NaN"],
-    [{ on: 1 }, "settings.on must be true or false, not 1"],
-    [{ mode: "still" }, 'settings.mode must be one of slow, fast, not "still"'],
-  ])("reject %o", (given, message) => {
-    expect(() => parse(given)).toThrow(new TypeError(message));
-  });
-});
+// Each row has the accepted values with their results, the rejected ones, and the description in the error.
+it.each([
+  [
+    "count",
+    count,
+    [
+      [0, 0],
+      [" 7 ", 7],
+      [INT_MAX, 2147483647],
+    ],
+    [-1, 2 ** 31, 1.5, "1d", ...NO_NUMBERS],
+    "an integer from 0 to 2147483647",
+  ],
+  ["positive", positive, [["1", 1]], [0], "an integer from 1 to 2147483647"],
+  [
+    "positiveOrOff",
+    positiveOrOff,
+    [
+      [1, 1],
+      [0, INT_MAX],
+      ["-5", INT_MAX],
+    ],
+    [2 ** 31, -0.5],
+    "an integer from 1 to 2147483647",
+  ],
+  ["orUnlimited", orUnlimited, [["-1", -1]], [-2], "an integer from -1 to 2147483647"],
+  ["megabytes", megabytes, [[2 ** 20, 2 ** 20]], [0], "an integer from 1 to 1048576"],
+  [
+    "share",
+    share,
+    [
+      [0, 0],
+      ["1.", 1],
+      ["0.25F", 0.25],
+      ["5e-1d", 0.5],
+    ],
+    [-0.1, 1.1, "f", "0.5ff", "x0.5f", ...NO_NUMBERS],
+    "a number from 0 to 1",
+  ],
+  [
+    "flag",
+    flag,
+    [
+      [true, true],
+      [false, false],
+      [" TRUE ", true],
+      ["False", false],
+    ],
+    ["", 0, 1, "yes", null],
+    "true or false",
+  ],
+  [
+    "text",
+    text,
+    [
+      ["", ""],
+      [" A ", " A "],
+    ],
+    [1, true, null, ["a"]],
+    "a string",
+  ],
+  [
+    "list",
+    list,
+    [
+      ["", []],
+      ["a, B,,c ", ["a", "B", "c"]],
+      [
+        ["a,b", ""],
+        ["a,b", ""],
+      ],
+    ],
+    [1, null, ["a", 1]],
+    "an array of strings",
+  ],
+  [
+    "choice",
+    { kind: "choice", of: OF },
+    [
+      ["", ""],
+      [" one", "One"],
+      ["TWO", OF[2]],
+      [OF[2], OF[2]],
+    ],
+    ["wo", "org", 1],
+    "one of One, org.example.Two",
+  ],
+  [
+    "list of choices",
+    { kind: "list", of: OF.slice(1) },
+    [
+      ["two, ONE", [OF[2], "One"]],
+      [[], []],
+    ],
+    ["one,three", [1]],
+    "a list of One, org.example.Two",
+  ],
+])(
+  "a setting of the kind %s accepts its values, and names them for any other",
+  (_, spec, accepted, rejected, values) => {
+    const parse = (given) => parseSettingsOf({ a: [spec, "default"] }, { a: given, other: 1 });
+    expect(accepted.map(([given]) => parse(given))).toEqual(accepted.map(([, a]) => ({ a })));
+    expect(parse(undefined)).toEqual({ a: "default" });
+    for (const given of rejected) {
+      const shown = typeof given === "string" ? `"${given}"` : given;
+      expect(() => parse(given)).toThrow(new TypeError(`settings.a must be ${values}, not ${shown}`));
+    }
+  },
+);

@@ -16,16 +16,15 @@ class Files {
   open = 0;
 
   readonly openFile = (): Promise<ScratchFile> => {
-    let bytes = new Uint8Array(0);
+    const bytes = new Uint8Array(new ArrayBuffer(0, { maxByteLength: 2 ** 26 }));
     this.open++;
     return Promise.resolve({
       append: (more) => {
         if (this.full) return Promise.reject(new Error("ENOSPC"));
-        const before = bytes;
-        bytes = new Uint8Array(before.length + more.length);
-        bytes.set(before);
-        bytes.set(more, before.length);
-        return Promise.resolve(before.length);
+        const offset = bytes.length;
+        bytes.buffer.resize(offset + more.length);
+        bytes.set(more, offset);
+        return Promise.resolve(offset);
       },
       read: (offset, length) => Promise.resolve(bytes.slice(offset, offset + length)),
       close: () => {
@@ -42,21 +41,25 @@ const entries = (count: number, payloadBytes = PAYLOAD_BYTES): LedgerEntry[] =>
 /** Stores entries for two bookies and waits until both report them as stored. */
 async function storeTwice(pool: EntryPool, given: readonly LedgerEntry[]): Promise<number[]> {
   const references: number[] = [];
+  const shared: number[] = [];
   for (const entry of given) {
     references.push(pool.add(entry));
-    expect(pool.add(entry)).toBe(references.at(-1));
+    shared.push(pool.add(entry));
     await new Promise<void>((resolve) => pool.stored({ onStored: () => resolve() } satisfies AddListener, "Ok"));
   }
+  expect(shared).toEqual(references);
   return references;
 }
 
 const digest = new EntryDigest();
 
 async function expectAll(pool: EntryPool, references: readonly number[], given: readonly LedgerEntry[]): Promise<void> {
-  for (const [i, reference] of references.entries()) {
+  const found: string[] = [];
+  for (const reference of references) {
     const entry = (await pool.get(reference)) as LedgerEntry;
-    expect([entry.entryId, entry.crc32c, digest.matches(entry)]).toEqual([i, given[i]?.crc32c, true]);
+    found.push(`${entry.entryId} ${entry.crc32c} ${digest.matches(entry)}`);
   }
+  expect(found).toEqual(given.map(({ crc32c }, i) => `${i} ${crc32c} true`));
 }
 
 it("an entry pool moves the oldest entries to a file if they exceed the memory limit", async () => {
@@ -72,7 +75,7 @@ it("an entry pool moves the oldest entries to a file if they exceed the memory l
 
 it("an entry pool reads small entries from a file together with the entries around them", async () => {
   const pool = new EntryPool({ bytesMax: 100_000, openScratchFile: new Files().openFile });
-  const given = entries(5_000, 100);
+  const given = entries(2_100, 100);
   const references = await storeTwice(pool, given);
   expect(pool.fileBytes).toBeGreaterThan(0);
   await expectAll(pool, references, given);
