@@ -15,11 +15,11 @@ interface DeliberateChange {
 /** The deliberate changes since the last release. Empty this list when you record a release. */
 export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
   {
-    upgradeStep: "If you call `send` of NestJS's `ClientPulsar`, give each calling service a `replyTopic` of its own.",
+    upgradeStep: "`send` of `ClientPulsar` needs a `replyTopic` for each calling service.",
     breaks: ["documentation examples docs/guides/nestjs.md runs without a pitfall", "examples/nestjs"],
   },
   {
-    upgradeStep: "If a script runs `tail --subscription` into a pipe or a socket, add `--acknowledge`.",
+    upgradeStep: "`tail --subscription` needs `--acknowledge` to write into a pipe, as in scripts and CI.",
     breaks: ["the shell blocks of docs/guides/bad-release.md succeed"],
   },
   {
