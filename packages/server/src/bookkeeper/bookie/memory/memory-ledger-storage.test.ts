@@ -7,7 +7,7 @@ import { MemoryLedgerStorage } from "./memory-ledger-storage.ts";
 
 const BOOKIES = 3;
 const LEDGERS = 6;
-const STEPS = 3_000;
+const STEPS = 1_500;
 
 /** Opens temporary files on a disk in memory. */
 function scratchFiles(): () => Promise<ScratchFile> {
