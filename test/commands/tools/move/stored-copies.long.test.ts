@@ -26,7 +26,7 @@ function afterTwoCopies(subscriptions, test) {
 }
 
 async function expectCopies({ move }): Promise<void> {
-  const { code, text } = await move("--switch");
+  const { code, text } = await move(["--switch"]);
   expect([code, text.match(/\S+: the target has \d+ messages twice/g)]).toEqual([
     1,
     [`${PARTITIONS[0]}: the target has 2 messages twice`, `${PARTITIONS[2]}: the target has 5 messages twice`],
