@@ -10,7 +10,9 @@ const OTHER_METHODS = /\.(create(Producer|Reader|TableView)|newTransaction|recei
 /** Returns the values and methods outside the core that the code of a page uses. */
 function otherNames(page) {
   const code = (read(`${page}.md`).match(/```[jt]s\n.*?```/gs) ?? []).join("\n");
-  const imported = [...code.matchAll(/^import \{ (.*) \} from "@pulsewire/gm)].flatMap((match) => match[1].split(", "));
+  const imported = [...code.matchAll(/^import \{([^}]*)\} from "@pulsewire/gm)].flatMap((match) =>
+    match[1].match(/\w[\w ]*\w/g),
+  );
   const others = imported.filter((name) => !name.startsWith("type ") && !CORE.split(" ").includes(name));
   return [...others, ...(code.match(OTHER_METHODS) ?? [])];
 }

@@ -20,7 +20,7 @@ it("logs each pitfall once and as text, also before a reset and at the end, and 
   const listed = async (): Promise<unknown> => (await fetch(`${urls.controlUrl}/pitfalls`)).json();
   await subscribeLate(urls.serviceUrl, "first", "\u009b2J\u202e");
   expect(await listed()).toMatchObject([{ code: "missed-before-subscription", subscription: "billing" }]);
-  await expect.poll(errors).toContain('consumer "\\u009b2J\\u202e"');
+  await expect.poll(() => server.stderr).toContain('consumer "\\u009b2J\\u202e"');
   await subscribeLate(urls.serviceUrl, "second");
   await fetch(`${urls.controlUrl}/reset`, { method: "POST" });
   expect(await listed()).toEqual([]);

@@ -146,7 +146,7 @@ export class TransactionMembers {
     const loans = this.#loans;
     loan.pending = pending;
     if (pending.rewinds && loans.canRedeliver) {
-      // The consumer accepts no further entries until the broker has started again. Otherwise:
+      // The consumer accepts no further entries until it has requested all unacknowledged messages again. Otherwise:
       // 1. A transaction acknowledges up to this message, and aborts.
       // 2. The application receives a later message, and acknowledges it cumulatively.
       // 3. That includes this message and those before it, whose work has been undone.
