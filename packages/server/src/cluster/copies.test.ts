@@ -209,6 +209,23 @@ it("an export seeds the same topics, schemas, subscriptions and messages", async
   await fc.assert(property, { seed: 1, numRuns: 1, endOnFailure: true });
 });
 
+it("an export seeds the messages whose times only other clients can send", async () => {
+  const times = [-(2 ** 63), -1, 1, 2 ** 53 - 1, 2 ** 53, 2 ** 62];
+  const topicOf = (eventTimes, others) => {
+    const entries = others.map((time, i) => ({
+      messages: [{ data: utf8("a"), properties: {}, eventTime: eventTimes[i] }],
+      ...{ isBatch: i % 2 === 0, partition: 0, publishTime: time, deliverAt: time },
+    }));
+    return [{ partitions: 0, schemas: [], subscriptions: [], entries }];
+  };
+  await using source = await start();
+  await fill(source, topicOf(times, times));
+  const lines = (await source.cluster.exportTopics(["t"])).map((one) => JSON.stringify(one));
+  await source.admin.topics.delete("t", { force: true });
+  await source.cluster.seed(parseSeed(utf8(lines.join("\n")), "jsonl", "the seed").records);
+  await expectContent(source, topicOf([0, 0, ...times.slice(2)], [0, 0, 1, ...Array(3).fill(2 ** 53 - 1)]));
+});
+
 it("a cluster starts with the same content from a restored backup", async () => {
   // Each topic costs many syncs, and the files do not depend on its schema.
   const property = fc.property(fc.tuple(topicWith(SCHEMAS[3])), async (content) => {

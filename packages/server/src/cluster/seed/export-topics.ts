@@ -1,4 +1,5 @@
 import { TopicName } from "@pulsewire/protocol";
+import { isSendableEventTime } from "@pulsewire/workbench/messages/event-time";
 import type { AdminContext } from "../../admin/admin-context.ts";
 import { eachPartition, topicExists } from "../../admin/targets/existing-topic.ts";
 import { definitionText } from "../../broker/schemas/schema-definition.ts";
@@ -36,8 +37,24 @@ export async function* exportTopic(admin: AdminContext, topic: string): AsyncGen
     if (message.isEncrypted) {
       throw new SeedError("Unsupported", `${message.topic} contains encrypted messages, which cannot be exported`);
     }
-    yield { topic: name.toString(), messages: [inCopy(seedMessage(message, schemas, partitions > 0), schemas)] };
+    const seeded = seedMessage(withSeedTimes(message), schemas, partitions > 0);
+    yield { topic: name.toString(), messages: [inCopy(seeded, schemas)] };
   }
+}
+
+/**
+ * Returns a message with times that a seed accepts. Other clients can send any 64-bit number, such as Java's
+ * `Long.MAX_VALUE` for a delivery that is never due.
+ */
+function withSeedTimes(message: StoredMessage): StoredMessage {
+  const { eventTimeMs, publishTimeMs, deliverAtMs } = message;
+  const nearest = (ms: number): number => Math.min(Math.max(ms, 0), Number.MAX_SAFE_INTEGER);
+  return {
+    ...message,
+    eventTimeMs: isSendableEventTime(eventTimeMs) ? eventTimeMs : undefined,
+    publishTimeMs: nearest(publishTimeMs),
+    deliverAtMs: nearest(deliverAtMs ?? 0) || undefined,
+  };
 }
 
 /**
