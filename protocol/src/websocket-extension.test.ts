@@ -1,3 +1,4 @@
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CommandType } from "../gen/pulsar-api.ts";
 import { encodeClientFrame } from "./frame-encoder.ts";
@@ -33,6 +34,24 @@ describe("an offer", () => {
       connectWith('pulsewire1{"topics":["ä"],"existing":["e"],"schemas":["s"]}'),
     );
     expect(decodeOffer(offering(offer))).toEqual(offer);
+  });
+
+  it("is read back exactly if its lists and names are within the limits", () => {
+    const name = fc.constantFrom("", "t", 'é"\\\n', "\ud800", "pulsewire1", "x".repeat(255));
+    const list = fc.constantFrom(0, 1, 15, 16).chain((n) => fc.array(name, { minLength: n, maxLength: n }));
+    const lists = fc.record({ topics: list, existing: list, schemas: list });
+    const property = fc.property(lists, fc.constantFrom(0, 127, 128, 70_000), (offer, tokenBytes) => {
+      const connect = { ...CONNECT, body: { ...CONNECT.body, authData: new Uint8Array(tokenBytes) } };
+      expect(decodeOffer(encodeOffer(connect, offer))).toEqual(offer);
+      for (const [key, own] of Object.entries(offer)) {
+        const longer = { ...offer, [key]: [...own, "t"] };
+        expect(decodeOffer(encodeOffer(connect, longer))).toEqual(own.length < 16 ? longer : undefined);
+        expect(
+          decodeOffer(encodeOffer(connect, { ...offer, [key]: [...own.slice(1), "x".repeat(256)] })),
+        ).toBeUndefined();
+      }
+    });
+    return fc.assert(property, { seed: 1, numRuns: 6 });
   });
 
   it("can leave out its lists, and can reach each limit", () => {

@@ -1,3 +1,4 @@
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { MARKS, names, RETRY, startQueue } from "./queue-fixture.ts";
 
@@ -225,6 +226,30 @@ describe("a job that has crashed workers", () => {
     await pass(5000);
     const { properties } = (await dead())[0];
     expect([calls, properties]).toMatchObject([[], { DEAD_LETTER_ERROR: "WorkerCrashed", DEAD_LETTER_ATTEMPTS: "2" }]);
+  });
+
+  it("has as many crashes as workers have left a mark, whatever the other jobs have", async () => {
+    // The ids of the jobs 1 and 10 start alike.
+    const workers = fc.tuple(fc.constantFrom("", "a", "aab", "abc", "abcd", "abcde"), fc.constantFrom("", "a", "e"));
+    const histories = fc.tuple(fc.constant(["abcd", "d"]), fc.constant(["dcba", "e"]), workers, workers);
+    const property = fc.property(histories, async (histories) => {
+      const { work, send, mark, pass, dead } = await startQueue();
+      const all = names("job", 11);
+      const ids = [];
+      for (const name of all) ids.push(...(await send(name)));
+      const doomed = [];
+      for (const [nth, [marked, withdrawn]] of histories.entries()) {
+        const job = [1, 10, 0, 2][nth];
+        await mark(ids[job], marked);
+        await mark(ids[job], withdrawn, null);
+        if (new Set(marked).difference(new Set(withdrawn)).size >= 4) doomed.push(all[job]);
+      }
+      const { calls } = await work();
+      for (let i = 0; i < 4; i++) await pass(20_000);
+      expect((await dead()).map((letter) => letter.text()).sort()).toEqual(doomed.sort());
+      expect(calls.sort()).toEqual(all.filter((name) => !doomed.includes(name)).sort());
+    });
+    await fc.assert(property, { seed: 1, numRuns: 1, endOnFailure: true });
   });
 
   it("starts as soon as workers that live withdraw their marks", async () => {

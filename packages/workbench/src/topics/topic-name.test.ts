@@ -1,3 +1,4 @@
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isLetterTopic, isSystemTopic, listTopics, parseTopic, shortName, type TopicRef } from "./topic-name.ts";
 
@@ -9,10 +10,17 @@ test("parses short and full names", () => {
   expect(parseTopic("")).toBeUndefined();
 });
 
-test("returns the name that parseTopic accepts", () => {
-  for (const name of ["persistent://a/b/<script>", "non-persistent://a/b/c", "persistent://a/b/.."]) {
-    expect(parseTopic(shortName(parseTopic(name)!))?.name).toBe(name);
-  }
+test("reads the parts of a topic from its full name and from its short one", async () => {
+  const part = fc.constantFrom("a", "ab", "public", "default", "persistent", "a.b-c");
+  const local = fc.constantFrom("t", "<script>", "..", "a/b", "a/b/c", "é t", "%2F", "a:b", "t-partition-1");
+  const property = fc.property(fc.boolean(), part, part, local, (isPersistent, tenant, namespace, localName) => {
+    const path = `${tenant}/${namespace}/${localName}`;
+    const name = `${isPersistent ? "" : "non-"}persistent://${path}`;
+    const topic = { name, isPersistent, namespace: `${tenant}/${namespace}`, localName };
+    expect(shortName(topic)).toBe(isPersistent ? path : name);
+    expect([parseTopic(name), parseTopic(shortName(topic))]).toEqual([topic, topic]);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 30 });
 });
 
 test("does not take a number with a leading zero for a partition", () => {

@@ -2,12 +2,15 @@
 import { stripTypeScriptTypes } from "node:module";
 import * as client from "@pulsewire/client";
 import * as avro from "@pulsewire/client/avro";
+import * as protobuf from "@pulsewire/client/protobuf";
 import * as fc from "fast-check";
-import { expect, it } from "vitest";
+import { parse } from "protobufjs";
+import { expect, it, vi } from "vitest";
 import { codecOf, PRIMITIVES } from "./codec.ts";
 import { generatedModule } from "./generated-module.ts";
+import { TopicKeys } from "./topic-keys.ts";
 
-const ENTRIES = { client, "client/avro": avro };
+const ENTRIES = { client, "client/avro": avro, "client/protobuf": protobuf };
 
 /** Returns the code for the definitions, and the schemas that it exports. */
 async function generate(definitions: object[]): Promise<{ code: string; schemas: client.Schema<unknown>[] }> {
@@ -16,11 +19,21 @@ async function generate(definitions: object[]): Promise<{ code: string; schemas:
     return { subject: `the topic t${i}`, names: [`t${i}`], codec, hasSchema: true };
   });
   const code = generatedModule(await Promise.all(entries), "client");
+  return {
+    code,
+    schemas: evaluate(
+      code,
+      definitions.map((_, i) => `t${i}Schema`),
+    ),
+  };
+}
+
+/** Runs a generated module, and returns some of its constants. */
+function evaluate(code: string, names: string[]) {
   const body = stripTypeScriptTypes(code)
     .replace(/^import (\{[^}]*\}) from ("[^"]*");/gm, "const $1 = entries[$2];")
     .replace(/^export /gm, "");
-  const run = new Function("entries", `${body}\nreturn [${definitions.map((_, i) => `t${i}Schema`)}];`);
-  return { code, schemas: run(ENTRIES) };
+  return new Function("entries", `${body}\nreturn [${names}];`)(ENTRIES);
 }
 
 const registeredBy = ({ info }): object => ({
@@ -94,4 +107,100 @@ it("generates the schema of each primitive type, alone and in pairs", async () =
     expect(schemas.map(({ info }) => info.properties)).toMatchObject(all);
   });
   await fc.assert(property, { seed: 1, numRuns: 3 });
+});
+
+it("generates the Protobuf schema that a topic has, and the types of its fields with each label", async () => {
+  /** The type in Protobuf, and those of a received and of a sent value. */
+  const types = [
+    ...["double", "float", "int32", "uint32", "sint32", "fixed32", "sfixed32"].map((type) => [type, "number"]),
+    ...["int64", "uint64", "sint64", "fixed64", "sfixed64"].map((type) => [type, "bigint", "bigint | number"]),
+    ["bool", "boolean"],
+    ["string", "string"],
+    ["bytes", "Uint8Array"],
+    ["State", "State | number"],
+    ["Item", "Item", "ItemInput"],
+  ];
+  const list = (code) => (code.includes("|") ? `(${code})[]` : `${code}[]`);
+  const map = (code) => `Record<string, ${code}>`;
+  const fields = types.flatMap(([type, got, sent = got]) => [
+    [`${type} $`, `: ${got}${type === "Item" ? " | null" : ""}`, sent],
+    [`optional ${type} $`, `?: ${got}`, sent],
+    [`repeated ${type} $`, `: ${list(got)}`, list(sent)],
+    [`map<string, ${type}> $`, `: ${map(got)}`, map(sent)],
+  ]);
+  const lines = fields.map(([text], i) => `${text.replace("$", `f${i}`)} = ${i + 1};`);
+  const { root } = parse(`syntax = "proto3"; package shop; enum State { NEW = 0; PAID = 5; }
+    message Item { Item next = 1; } message Order { ${lines.join(" ")} }`);
+  const definition = registeredBy(protobuf.protobufNativeSchema(root.lookupType("Order")));
+  // Other clients lay out the same definition differently.
+  const definitions = [definition, { ...definition, schema: JSON.stringify(JSON.parse(definition.schema), null, 1) }];
+  const { code, schemas } = await generate(definitions);
+  expect(schemas.map(registeredBy)).toEqual(definitions);
+  const members = (name) =>
+    code
+      .split(`interface ${name} {`)[1]
+      .split("\n}")[0]
+      .match(/^ {2}f\d.*/gm);
+  expect(members("Order")).toEqual(fields.map(([, got], i) => `  f${i}${got};`));
+  expect(members("OrderInput")).toEqual(fields.map(([, , sent], i) => `  f${i}?: ${sent} | null | undefined;`));
+  expect(code).toContain('type State = "NEW" | "PAID";');
+});
+
+it("exports definitions with the names, schemas and keys of their topics", async () => {
+  const record = (name, fields) => ({
+    ...{ type: "record", name },
+    fields: Object.entries(fields).map(([name, type]) => ({ name, type })),
+  });
+  const state = { type: "enum", name: "State", symbols: ["NEW"] };
+  const customer = ["null", record("Customer", { id: "long" })];
+  const order = record("Order", {
+    a: "string",
+    ab: "int",
+    raw: "bytes",
+    paid: "boolean",
+    state,
+    customer,
+    n: ["null", "int"],
+  });
+  const definition = { type: "AVRO", schema: JSON.stringify(order), properties: {} };
+  const codec = await codecOf({ definition }, { options: {}, warn: () => undefined });
+  const value = { a: "", ab: 0, raw: Uint8Array.of(1), paid: false, state: "NEW", customer: { id: 2n ** 60n }, n: 7 };
+  const keys = Object.entries({
+    a: "",
+    ab: "0",
+    raw: value.raw,
+    paid: "false",
+    state: "NEW",
+    "customer.id": `${2n ** 60n}`,
+    n: "7",
+  });
+  const topics = keys.map((_, i) => `persistent://a/b/t${["", "=", "t", '"', "*", "é", "-1"][i]}`);
+  const options = keys.map(([path], i) =>
+    i === 0 ? path : `${topics[i].slice(13)}${i === 2 ? "-partition-1" : ""}=${path}`,
+  );
+  using warned = vi.spyOn(console, "error").mockReturnValue();
+  const chosen = new TopicKeys(options, topics);
+  const entries = topics.map((name, i) => {
+    const definition = { name, key: chosen.codeFor(name, codec.sent) };
+    return { subject: name, names: [`t${i}`], codec, hasSchema: true, definition };
+  });
+  const exported = evaluate(
+    generatedModule(entries, "client"),
+    topics.map((_, i) => `t${i}Topic`),
+  );
+  expect(exported.map(({ name, schema, key }) => [name, registeredBy(schema), key(value)])).toEqual(
+    keys.map(([, key], i) => [topics[i], definition, key]),
+  );
+  expect(warned.mock.calls.map(([text]) => /the key (\S+) is optional/.exec(text)[1])).toEqual(["customer.id", "n"]);
+
+  expect(new TopicKeys([], topics).codeFor(topics[0], codec.sent)).toBeUndefined();
+  for (const [values, problem] of [
+    [["customer"], "is neither a text nor a number"],
+    [["payd"], "have no field payd. Did you mean paid?"],
+    [["a.b"], "have no field a.b"],
+    [["a", "ab"], "a topic can have only one key"],
+    [["a/b/t=a", "a/b/t=ab"], "a/b/t can have only one key"],
+    [["t=a"], "t is not one of the topics"],
+  ])
+    expect(() => new TopicKeys(values, topics).codeFor(topics[0], codec.sent)).toThrow(problem);
 });

@@ -1,6 +1,8 @@
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { resolvePattern } from "../../options/topics-pattern.ts";
-import { letterOf, remainingDelayMs, retriesOf } from "./letter.ts";
+import { hasRetriesLeft, letterOf, remainingDelayMs, retriesOf } from "./letter.ts";
+import { reasonFor, reasonProperties } from "./letter-reason.ts";
 
 const [T, RETRY, OTHER] = ["t", "t-s-RETRY", "other"].map((name) => `persistent://public/default/${name}`);
 
@@ -138,4 +140,35 @@ it("waits until a retry is due, but never longer than its delay", () => {
   const delayAt = (nowMs, deliverAtTime) =>
     remainingDelayMs({ entry: { metadata: { publishTime: 100, deliverAtTime } } }, nowMs);
   expect([delayAt(110, 130), delayAt(0, 130), delayAt(200, 130), delayAt(0, undefined)]).toEqual([20, 30, 0, 0]);
+});
+
+it("keeps the first origin through all retries, counts them, and ends with the reason", async () => {
+  const own = fc.dictionary(fc.constantFrom("a", "", "REAL", "RECONSUMETIMES_"), fc.constantFrom("", "0", "x"));
+  const length = fc.constantFrom(1, 999, 1000, 1001);
+  const property = fc.property(own, fc.nat(11), length, (own, retriesMax, length) => {
+    const counts = [];
+    let last = message(T, own, { messageId: "1:2" });
+    for (let round = 0; round < 20; round++) {
+      last.entry.owner.options.retryPolicy.maxRedeliverCount = retriesMax;
+      counts.push(retriesOf(last));
+      if (!hasRetriesLeft(last)) break;
+      last = message(RETRY, letterOf(last, "s", { RECONSUMETIMES: String(retriesOf(last) + 1) }).properties);
+    }
+    expect(counts).toEqual([...Array(retriesMax + 1).keys()]);
+    const text = "x".repeat(length);
+    const cause = { reason: reasonFor(new RangeError(text), true), attempts: 3 };
+    const { properties } = letterOf(last, "s", reasonProperties(cause, "worker", 86_400_001));
+    expect(properties).toEqual({
+      ...own,
+      ...origin(T, "s", "1:2"),
+      ...(retriesMax > 0 && { RECONSUMETIMES: String(retriesMax) }),
+      DEAD_LETTER_ERROR: "RangeError",
+      DEAD_LETTER_MESSAGE: length > 1000 ? `${"x".repeat(999)}…` : text,
+      DEAD_LETTER_ATTEMPTS: "3",
+      DEAD_LETTER_TIME: "1970-01-02T00:00:00.001Z",
+      DEAD_LETTER_CONSUMER: "worker",
+    });
+    expect(retriesOf(message(`${T}-s-DLQ`, properties))).toBe(0);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 15 });
 });
