@@ -28,7 +28,8 @@ const SCHEMAS = [
   [{ type: "STRING", schema: "" }],
   [{ type: "INT32", schema: "" }],
   [record("JSON", "a"), record("JSON", "a", "ab")],
-  [record("AVRO", "a"), record("AVRO", "a", "ab")],
+  // Only the strategy ALWAYS_COMPATIBLE accepts the last version, and the copy has the default one.
+  [record("AVRO", "a"), record("AVRO", "a", "ab"), record("JSON", "ab")],
 ];
 
 /** Texts that a parser of JSON or YAML would change, or take for something else. */
@@ -121,6 +122,7 @@ async function fill(target, content) {
   const { admin, client } = target;
   await admin.tenants.create("shop", { allowedClusters: ["standalone"] });
   await admin.namespaces.create("shop/eu");
+  await admin.namespaces.setPolicy("shop/eu", "schemaCompatibilityStrategy", "ALWAYS_COMPATIBLE");
   for (const [i, { partitions, hadSchema, schemas, subscriptions, entries }] of content.entries()) {
     const topic = NAMES[i];
     await (partitions === 0 ? admin.topics.create(topic) : admin.topics.createPartitioned(topic, partitions));
@@ -205,6 +207,8 @@ it("an export seeds the same topics, schemas, subscriptions and messages", async
     await using copy = await start();
     await copy.cluster.seed(parseSeed(utf8(lines.join("\n")), "jsonl", "the seed").records);
     await expectContent(copy, content);
+    const seeding = copy.cluster.seed([{ topic: NAMES[4], schema: { type: "STRING" } }]);
+    await expect(seeding).rejects.toThrow("Incompatible schema");
   });
   await fc.assert(property, { seed: 1, numRuns: 1, endOnFailure: true });
 });

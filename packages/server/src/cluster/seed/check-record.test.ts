@@ -37,6 +37,7 @@ it.each([
   ["a topic", "messages", "a list", [[]], [{}, "a"]],
   ["a schema", "type", ...NAME],
   ["a schema", "properties", ...PROPERTIES],
+  ["a schema", "skipCompatibilityCheck", "true or false", [true, false], ["true", 1, null]],
   [
     'the subscription "s"',
     "initialPosition",

@@ -32,7 +32,10 @@ export async function* exportTopic(admin: AdminContext, topic: string): AsyncGen
     ...(schemas[0] === undefined ? {} : { schema: seedSchema(schemas[0]) }),
     ...(subscriptions.size === 0 ? {} : { subscriptions: [...subscriptions] }),
   };
-  for (const schema of schemas.slice(1)) yield { topic: name.toString(), schema: seedSchema(schema) };
+  // The topic has accepted these versions, possibly under a strategy that neither it nor its copy has now.
+  for (const schema of schemas.slice(1)) {
+    yield { topic: name.toString(), schema: { ...seedSchema(schema), skipCompatibilityCheck: true } };
+  }
   for await (const message of topicMessages(admin, name)) {
     if (message.isEncrypted) {
       throw new SeedError("Unsupported", `${message.topic} contains encrypted messages, which cannot be exported`);

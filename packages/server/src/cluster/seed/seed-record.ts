@@ -22,6 +22,8 @@ export interface SeedSchema {
   schema?: unknown;
   /** Properties of the schema. Default: none. */
   properties?: Readonly<Record<string, string>>;
+  /** Adds the schema even if the topic's compatibility strategy rejects it. An export sets this for later versions. Default: false. */
+  skipCompatibilityCheck?: boolean;
 }
 
 /** A message of a seed. Needs either `value` or `base64`. */

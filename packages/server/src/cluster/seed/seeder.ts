@@ -239,7 +239,8 @@ export class Seeder {
     if (record[OWN_SCHEMA] === true) return this.#write(target, messages, await this.#ownSchema(name, schema));
     if (schema !== undefined) {
       const definition = typeof schema.schema === "string" ? schema.schema : exactJson(schema.schema);
-      const version = await addSchema(this.#admin, name, { ...schema, schema: definition });
+      const strategy = schema.skipCompatibilityCheck === true ? "ALWAYS_COMPATIBLE" : undefined;
+      const version = await addSchema(this.#admin, name, { ...schema, schema: definition }, strategy);
       this.#schemaVersions.set(name.toString(), Math.max(version, this.#schemaVersions.get(name.toString()) ?? -1));
     }
     const options = new Map(Object.entries(subscriptionOptions));
