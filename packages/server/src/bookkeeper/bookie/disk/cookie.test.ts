@@ -1,6 +1,8 @@
 import { createMemoryDisk } from "@pulsewire/runtime";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { claimFolder, readCookie } from "./cookie.ts";
+import { isOtherOwner, ownerTag } from "../file-owner.ts";
+import { claimFolder, isClaimed, ownerOf, readCookie } from "./cookie.ts";
 
 async function folderWith(name: string, text: string) {
   const disk = createMemoryDisk();
@@ -8,11 +10,39 @@ async function folderWith(name: string, text: string) {
   return disk;
 }
 
-it("claims a folder whose cookie is empty, and then rejects another owner", async () => {
-  const disk = await folderWith("cookie", "");
-  await claimFolder(disk, "cookie", { bookie: "a" }, "data");
-  expect(await readCookie(disk, "cookie", "data")).toEqual({ bookie: "a" });
-  await expect(claimFolder(disk, "cookie", { bookie: "b" }, "data")).rejects.toThrow("belongs to bookie a, not b");
+it("a folder and its files accept only the owner that has claimed them", async () => {
+  const cookie = fc.record({ bookie: fc.constantFrom("a", "ab", "é"), instance: fc.constantFrom(0, 10, "") });
+  // An interrupted claim leaves one of these files.
+  const left = fc.constantFrom(["cookie", ""], ["cookie.new", '{"bookie":"some'], ["lost+found", ""]);
+  const property = fc.property(cookie, cookie, left, async (first, second, file) => {
+    const disk = await folderWith(...file);
+    expect(await isClaimed(disk, "cookie", first, "data")).toBe(false);
+    await claimFolder(disk, "cookie", first, "data");
+    const key = ["bookie", "instance"].find((one) => first[one] !== second[one]);
+    const answer = await claimFolder(disk, "cookie", second, "data").catch(({ code, detail }) => [code, detail]);
+    expect(answer).toEqual(key && ["Foreign", `data belongs to ${key} ${first[key]}, not ${second[key]}`]);
+    expect([await isClaimed(disk, "cookie", first, "data"), await readCookie(disk, "cookie", "data")]).toEqual([
+      true,
+      first,
+    ]);
+
+    const [found, own] = [first, { instance: second.instance, bookie: second.bookie }].map(ownerOf).map(ownerTag);
+    const none = ownerTag(undefined);
+    const pairs = [
+      [found, own],
+      [undefined, own],
+      [none, own],
+      [found, none],
+    ];
+    expect(pairs.map((pair) => isOtherOwner(...pair))).toEqual([key !== undefined, false, false, false]);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 25 });
+});
+
+it("keeps the numbers by which stored files name their owners", () => {
+  // The second number is the check value of CRC-32C.
+  expect([undefined, "123456789", ""].map(ownerTag)).toEqual([0, 0xe3069283, 1]);
+  expect(ownerOf({ instance: "b", bookie: "a" })).toBe("a b");
 });
 
 it.each([
