@@ -237,15 +237,15 @@ describe("a job that has crashed workers", () => {
       const all = names("job", 11);
       const ids = [];
       for (const name of all) ids.push(...(await send(name)));
+      const jobs = [1, 10, 0, 2];
+      for (const [nth, [marked]] of histories.entries()) await mark(ids[jobs[nth]], marked);
+      const { calls } = await work();
       const doomed = [];
       for (const [nth, [marked, withdrawn]] of histories.entries()) {
-        const job = [1, 10, 0, 2][nth];
-        await mark(ids[job], marked);
-        await mark(ids[job], withdrawn, null);
-        if (new Set(marked).difference(new Set(withdrawn)).size >= 4) doomed.push(all[job]);
+        await mark(ids[jobs[nth]], withdrawn, null);
+        if (new Set(marked).difference(new Set(withdrawn)).size >= 4) doomed.push(all[jobs[nth]]);
       }
-      const { calls } = await work();
-      for (let i = 0; i < 4; i++) await pass(20_000);
+      for (let i = 0; i < 4; i++) await pass(3000);
       expect((await dead()).map((letter) => letter.text()).sort()).toEqual(doomed.sort());
       expect(calls.sort()).toEqual(all.filter((name) => !doomed.includes(name)).sort());
     });
