@@ -1,14 +1,48 @@
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { bookiesOfEntry, fragmentsIn, storedLedgers } from "./ledgers.ts";
+import { bookiesOfEntry, storedLedgers } from "./ledgers.ts";
 
-test("reads the fragments from the metadata of a ledger", () => {
-  const metadata =
-    "LedgerMetadata{formatVersion=3, writeQuorumSize=2, state=OPEN, ensembles={0=[a:1, b:1], 7=[a:1, c:1]}, customMetadata={x=y}}";
-  expect(fragmentsIn(metadata)).toEqual([
-    { firstEntryId: 0, bookies: ["a:1", "b:1"] },
-    { firstEntryId: 7, bookies: ["a:1", "c:1"] },
-  ]);
-  expect(fragmentsIn("")).toEqual([]);
+test("reads the quorums and fragments of ledgers back from their metadata", async () => {
+  const bookies = fc.shuffledSubarray(["a:1", "a:10", "10.0.0.1:3181", "b"], { minLength: 1 });
+  const fragments = fc
+    .tuple(bookies, bookies)
+    .map((all) => all.map((bookies, i) => ({ firstEntryId: 10 * i, bookies })));
+  const quorums = fc.record({ ensemble: fc.nat(12), write: fc.nat(12), ack: fc.nat(12) });
+  const property = fc.property(fragments, quorums, fc.boolean(), (fragments, quorums, isOpen) => {
+    const ensembles = fragments.map(({ firstEntryId, bookies }) => `${firstEntryId}=[${bookies.join(", ")}]`);
+    const sizes = `ensembleSize=${quorums.ensemble}, writeQuorumSize=${quorums.write}, ackQuorumSize=${quorums.ack}`;
+    const metadata = `LedgerMetadata{${sizes}, ensembles={${ensembles.join(", ")}}, customMetadata={1=[y]}}`;
+    const found = storedLedgers({
+      ledgers: [
+        { ledgerId: 3, entries: 9, size: 90, offloaded: true },
+        { ledgerId: 5, entries: 12, size: 70, offloaded: false, metadata },
+      ],
+      ...{
+        state: isOpen ? "LedgerOpened" : "ClosedLedger",
+        currentLedgerSize: 80,
+        pendingAddEntriesCount: 2,
+        lastConfirmedEntry: "3:7",
+      },
+    });
+    const closed = { isOpen: false, isUnderReplicated: false, waiting: 0 };
+    expect(found).toEqual([
+      { ...closed, ledgerId: 3, entries: 9, sizeBytes: 90, isOffloaded: true, lastConfirmed: 7, fragments: [] },
+      {
+        ...{
+          ...closed,
+          ledgerId: 5,
+          entries: 12,
+          sizeBytes: 70,
+          isOffloaded: false,
+          lastConfirmed: 11,
+          fragments,
+          quorums,
+        },
+        ...(isOpen && { isOpen, sizeBytes: 80, lastConfirmed: -1, waiting: 2 }),
+      },
+    ]);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 8 });
 });
 
 const metadata =
