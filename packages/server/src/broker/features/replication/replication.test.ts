@@ -187,3 +187,22 @@ it("a migrated topic sends producers away at once, and consumers when they have 
   client.send(CommandType.PRODUCER, { topic, producerId: ++ids, requestId: client.requestId() });
   expect((await moved()).slice(2)).toEqual([[0, ids, brokerServiceUrl]]);
 });
+
+it("a subscription of a migrated topic continues in the other region with what it has not acknowledged", async () => {
+  const topic = "persistent://public/handed/t";
+  await replicateNamespace(new Map([east, west].map(({ name, cluster }) => [name, cluster])), "public/handed");
+  const send = await producerIn(east, topic);
+  // A consumer moves without the delayed messages, which leave gaps between its acknowledgements.
+  for (const text of "abcde") await send(text, { deliverAtTime: "bd".includes(text) ? clock.now() + 3000 : undefined });
+  for (const { consumerId, messageId } of await read(east, topic))
+    east.client.send(CommandType.ACK, { consumerId, ackType: 0, messageId: [messageId] });
+  const body = { brokerServiceUrl: west.cluster.serviceUrl, serviceUrl: west.cluster.adminUrl };
+  await east.admin.request("POST", "/admin/v2/clusters/east/migrate?migrated=false", { body });
+  await east.admin.request("POST", "/admin/v2/namespaces/public/handed/migration", { body: true });
+  await clock.advance(1000);
+  await (await producerIn(west, topic))("f");
+  await clock.advance(3000);
+  expect((await read(west, topic, { initialPosition: 0 })).map(({ text }) => text)).toEqual([..."bdf"]);
+  // The other region can no longer replicate in return.
+  expect(errors.splice(0).filter(({ message }) => !message.includes("to the cluster east"))).toEqual([]);
+});
