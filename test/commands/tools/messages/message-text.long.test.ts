@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { startProgram } from "../../../../test/support/program.ts";
+import { startProgram } from "../../../support/program.ts";
 
 const SCRIPT = `
-import { valueText } from ${JSON.stringify(new URL("message-text.ts", import.meta.url).href)};
+import { valueText } from ${JSON.stringify(new URL("../../../../packages/tools/src/messages/message-text.ts", import.meta.url).href)};
 const SIZE = 2_000_000;
 const check = (byte, schema, content, expected) =>
   console.log(valueText({ data: new Uint8Array(SIZE).fill(byte), schema, content }) === expected(SIZE));

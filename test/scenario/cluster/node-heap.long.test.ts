@@ -1,12 +1,15 @@
 import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
 import { expect, it } from "vitest";
-import { runSync } from "../../../../test/support/program.ts";
+import { runSync } from "../../support/program.ts";
 
-const source = transformSync(readFileSync(new URL("node-heap.ts", import.meta.url), "utf8"), {
-  loader: "ts",
-  format: "cjs",
-}).code;
+const source = transformSync(
+  readFileSync(new URL("../../../packages/runtime/src/node/node-heap.ts", import.meta.url), "utf8"),
+  {
+    loader: "ts",
+    format: "cjs",
+  },
+).code;
 const print = `${source}; console.log((heapLeftBytes(0) + require("v8").getHeapStatistics().used_heap_size) / 2 ** 20)`;
 const inWorker = (resourceLimits) =>
   `new (require("worker_threads").Worker)(${JSON.stringify(print)}, ${JSON.stringify({ eval: true, resourceLimits })})`;
