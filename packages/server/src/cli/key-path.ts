@@ -5,5 +5,5 @@ import { resolve } from "node:path";
  * Returns other values unchanged, because they can be URLs or the key itself.
  */
 export function absoluteKeyPath(value: string): string {
-  return /^[^:]+\.(key|pem|crt|der|pub|txt|htpasswd)$/.test(value) ? resolve(value) : value;
+  return /^[^:]+\.(key|pem|crt|der|jks|p12|pfx|pub|txt|htpasswd)$/.test(value) ? resolve(value) : value;
 }

@@ -85,6 +85,8 @@ it("prefers --set to the file", async () => {
 it("names missing files by their absolute paths", async () => {
   await expect(started("", ["-c", "missing.conf"])).rejects.toThrow(resolve("missing.conf"));
   await expect(started("tlsCertificateFilePath=a.pem\ntlsKeyFilePath=a.pem")).rejects.toThrow(resolve("a.pem"));
+  const stores = "tlsEnabledWithKeyStore=true\ntlsKeyStore=a.p12\ntlsKeyStoreType=PKCS12";
+  await expect(started(stores)).rejects.toThrow(resolve("a.p12"));
 });
 
 it.each(["authenticationEnabled", "authorizationEnabled"])("rejects %s if it had no line to replace", async (name) => {
