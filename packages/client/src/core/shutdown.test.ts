@@ -493,6 +493,23 @@ describe("a consumer", () => {
     expect(f.lines.some((line) => line.includes("still run after their time limit"))).toBe(!drained);
   });
 
+  it.each([0, 1])("drains all calls that run beyond their time limit, if call %i ends first", async (first) => {
+    const f = await start({ type: "Shared", acknowledgmentGroupTimeMs: 0 });
+    const ends = [];
+    void f.consumer.run(() => new Promise((end) => ends.push(end)), { concurrency: 2, handlerTimeoutMs: 100 });
+    await f.settle();
+    for (const entryId of [0, 1]) f.broker.deliver({ entryId, texts: ["a"] });
+    await f.settle();
+    await f.clock.advance(100);
+    const closing = f.consumer.close({ drain: true, timeoutMs: 1000 });
+    await f.clock.advance(200);
+    ends[first]();
+    await f.clock.advance(200);
+    expect(await isSettled(closing)).toBe(false);
+    ends[1 - first]();
+    await closedIn(f, 0, closing);
+  });
+
   it("drains a listener that goes on after its acknowledgement, which a close does not wait for", async () => {
     for (const [options, ms] of [
       [{ drain: true, timeoutMs: 100 }, 100],

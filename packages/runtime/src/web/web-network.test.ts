@@ -66,3 +66,24 @@ it("does not wait for a WebSocket if the signal is already aborted", async () =>
   await expect(connecting).rejects.toMatchObject({ code: "Aborted" });
   expect(close).toHaveBeenCalledOnce();
 });
+
+it("ends only the WebSocket that has not opened at the time limit, and no open one at an abort", async () => {
+  const sockets = [];
+  vi.stubGlobal(
+    "WebSocket",
+    class {
+      close = vi.fn();
+      constructor() {
+        sockets.push(this);
+      }
+    },
+  );
+  const aborter = new AbortController();
+  const connect = () =>
+    webNetwork.connect({ transport: "websocket", url: "ws://a/" }, { timeoutMs: 1, signal: aborter.signal });
+  const [open, silent] = [connect(), connect()];
+  sockets[0].onopen();
+  await Promise.all([open, expect(silent).rejects.toMatchObject({ code: "ConnectTimeout" })]);
+  aborter.abort();
+  expect(sockets.map(({ close }) => close.mock.calls.length)).toEqual([0, 1]);
+});

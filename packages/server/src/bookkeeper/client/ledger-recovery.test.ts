@@ -171,6 +171,29 @@ test("a recovery copies all entries again if an earlier one replaced a bookie bu
   }
 });
 
+test("a recovery writes the same LAC after its first and its second replacement of a bookie", async () => {
+  const fixture = await BookKeeperFixture.start(4);
+  const [writing, recovering] = [fixture.node(), fixture.node()];
+  const writer = await writing.bookkeeper.createLedger({ ensembleSize: 2, writeQuorum: 2, ackQuorum: 2 });
+  const [a, b] = writer.metadata.fragments[0].bookies;
+  fixture.messenger.rule = (_from, to) => (to === b ? "lose" : "pass");
+  for (let i = 0; i < 30; i++) writer.append(bytesOf(`e${i}`), new Recorder());
+  await fixture.clock.settle();
+  writer.abandon();
+  // The first replacement of b fails after it has confirmed some entries, while the slow bookie a is still being read.
+  const lacs = new Map();
+  fixture.messenger.rule = (_from, to, message) => {
+    if (message.type !== "add" || to === a || to === b) return to === b ? "lose" : "pass";
+    lacs.getOrInsert(to, []).push(...message.entries.map(({ lac }) => lac));
+    return to === [...lacs.keys()][0] && lacs.get(to).length > 6 ? "lose" : "pass";
+  };
+  fixture.messenger.delayMs = (from) => (from === a ? 2_000 : 0);
+  const opening = recovering.bookkeeper.openLedger(writer.ledgerId);
+  await fixture.clock.advance(120_000);
+  expect((await opening).lastConfirmed).toBe(29);
+  expect([...lacs.values()].map((ofBookie) => new Set(ofBookie))).toEqual([new Set([-1]), new Set([-1])]);
+});
+
 test("concurrent recoveries close a ledger at the same entry", async () => {
   const { fixture, writer, recorder } = await started();
   for (let i = 0; i < 5; i++) writer.append(bytesOf(`e${i}`), recorder);

@@ -66,6 +66,27 @@ it.each([
   expect(closed).toMatchObject([{ body: { [`${kind}Id`]: 1 } }]);
 });
 
+it.each([0, 1])("a connection loses all that it has in namespace %i of two, and nothing else", async (lost) => {
+  const spaces = ["public/default-eu"].toSpliced(lost, 0, namespace);
+  await fixture.admin("PUT", "namespaces/public/default-eu", {});
+  for (const [id, space] of spaces.entries()) {
+    await client.producer(`persistent://${space}/plain`, id);
+    await client.consumer(`persistent://${space}/plain`, id);
+  }
+  for (const [watcherId, space] of spaces.entries()) {
+    await client.request(CommandType.WATCH_TOPIC_LIST, { namespace: space, watcherId, topicsPattern: ".*" });
+  }
+  for (const action of ["PRODUCE", "CONSUME"]) revoked.add(`${action} persistent://${namespace}/plain`);
+  await revoke("GET_TOPICS", namespace);
+  for (const space of spaces) await fixture.admin("PUT", `persistent/${space}/new`);
+  await fixture.runtime.clock.settle();
+  expect(client.pending.map(({ command }) => command)).toMatchObject([
+    { type: CommandType.CLOSE_PRODUCER, body: { producerId: lost } },
+    { type: CommandType.CLOSE_CONSUMER, body: { consumerId: lost } },
+    { type: CommandType.WATCH_TOPIC_UPDATE, body: { watcherId: 1 - lost } },
+  ]);
+});
+
 it("a client keeps what it may still use", async () => {
   client.send(CommandType.WATCH_SCALABLE_TOPICS, { watchId: 7, namespace });
   await client.next(CommandType.WATCH_SCALABLE_TOPICS_UPDATE);
