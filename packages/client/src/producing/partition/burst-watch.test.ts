@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { isSettled, outcome } from "../../testing/fixture.ts";
 import { numbers, start } from "../../testing/producer-fixture.ts";
+import { BurstWatch } from "./burst-watch.ts";
 
 const OPTIONS = { batchingEnabled: false, maxPendingMessages: 2, queueFullGraceMs: 1000 };
 const FULL = "ProducerQueueIsFull";
@@ -69,4 +70,37 @@ describe("with queueFullGraceMs", () => {
     await clock.advance(200);
     expect(await Promise.all(sends)).toEqual(["resolved", "resolved", "Timeout", "Timeout", FULL]);
   });
+});
+
+it.each([
+  [20, 30],
+  [100, 170],
+  [5000, 60_000],
+])("a grace of %i ms remains after a loop of sends has blocked the event loop for %i ms", (graceMs, blockedMs) => {
+  let nowMs = 0;
+  const timers = new Set();
+  const timerOf = (periodMs, callback, repeats) => {
+    const timer = { periodMs, callback, repeats, dueMs: nowMs + periodMs, cancel: () => timers.delete(timer) };
+    timers.add(timer);
+    return timer;
+  };
+  const clock = {
+    monotonicMs: () => nowMs,
+    setTimer: (ms, callback) => timerOf(ms, callback, false),
+    setTicker: (ms, callback) => timerOf(ms, callback, true),
+    soon: (callback) => timerOf(0, callback, false),
+  };
+  /** Runs each due timer once, as an event loop does however late it is. */
+  const turnAfter = (ms) => {
+    nowMs += ms;
+    for (const timer of [...timers].filter(({ dueMs }) => dueMs <= nowMs)) {
+      if (timer.repeats) timer.dueMs = nowMs + timer.periodMs;
+      else timer.cancel();
+      timer.callback();
+    }
+    return watch.isStalled;
+  };
+  const watch = new BurstWatch({ clock, graceMs, isExcused: () => false, onStalled: () => undefined });
+  watch.onWait();
+  expect([blockedMs, ...Array(9).fill(graceMs / 10)].map(turnAfter)).toEqual([...Array(9).fill(false), true]);
 });

@@ -1,4 +1,11 @@
-import { type Clock, TimeLimit } from "@pulsewire/runtime";
+import type { Clock, Timer } from "@pulsewire/runtime";
+
+/**
+ * Number of checks in a row that must find no progress. One long timer would not do: a long loop of sends keeps the
+ * event loop busy, the timer fires right after it, and the receipts are still unread in the socket. `TimeLimit`
+ * would not do either, because it counts a delay of up to 100 ms, which can be the whole grace period.
+ */
+const CHECKS = 10;
 
 export interface BurstWatchOptions {
   readonly clock: Clock;
@@ -12,32 +19,39 @@ export interface BurstWatchOptions {
 
 /** Tells a burst of sends from an outage. In a burst, the broker keeps confirming messages, so sends can wait for room. */
 export class BurstWatch {
-  /** Whether sends without room must be rejected until the broker confirms a message again. */
-  isStalled = false;
-  readonly #grace: TimeLimit;
-  #progressMs = 0;
+  readonly #options: BurstWatchOptions;
+  #ticker: Timer | undefined;
+  #checksWithoutProgress = 0;
 
-  constructor({ clock, graceMs, isExcused, onStalled }: BurstWatchOptions) {
-    this.#grace = new TimeLimit(clock, graceMs, () => {
-      if (isExcused()) this.#progressMs = this.#grace.nowMs();
-      this.isStalled = this.#grace.endsWaitOf(this.#progressMs);
-      if (this.isStalled) onStalled();
-    });
+  constructor(options: BurstWatchOptions) {
+    this.#options = options;
+  }
+
+  /** Whether sends without room must be rejected until the broker confirms a message again. */
+  get isStalled(): boolean {
+    return this.#checksWithoutProgress >= CHECKS;
   }
 
   /** Called when a send begins to wait. */
   onWait(): void {
-    if (!this.#grace.isRunning) this.#progressMs = this.#grace.add();
+    const { clock, graceMs } = this.#options;
+    this.#ticker ??= clock.setTicker(Math.ceil(graceMs / CHECKS), this.#check, { startsWaits: true });
   }
 
-  /** Called when an entry has left the queue, and when an excuse ends. */
   onProgress(): void {
-    this.isStalled = false;
-    if (this.#grace.isRunning) this.#progressMs = this.#grace.nowMs();
+    this.#checksWithoutProgress = 0;
   }
 
   /** Called when no send waits any more. */
   stop(): void {
-    this.#grace.cancel();
+    this.#ticker?.cancel();
+    this.#ticker = undefined;
   }
+
+  readonly #check = (): void => {
+    if (!this.#options.isExcused()) this.#checksWithoutProgress++;
+    if (!this.isStalled) return;
+    this.stop();
+    this.#options.onStalled();
+  };
 }

@@ -125,11 +125,6 @@ export class SendAdmission implements MemoryWaiter {
     if (this.#roomAwaited.length > 0) this.#reportRoom();
   }
 
-  /** Gives the broker a whole grace period for an entry that has waited for another party. */
-  onExcuseEnded(): void {
-    this.#burst?.onProgress();
-  }
-
   onMemoryFreed(): void {
     this.#admitWaiting();
     this.#reportRoom();

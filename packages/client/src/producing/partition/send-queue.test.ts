@@ -23,7 +23,6 @@ function start() {
   const owner = {
     reconnect: vi.fn(),
     onSchemaMissing: vi.fn(),
-    onJoined: vi.fn(),
     onSettled: (send, error) => settled.push([send.sequenceId, error === undefined]),
     rejectPending: (error) => queue.rejectAll(error),
   };
