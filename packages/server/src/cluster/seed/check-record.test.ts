@@ -37,7 +37,7 @@ it.each([
   ["a topic", "messages", "a list", [[]], [{}, "a"]],
   ["a schema", "type", ...NAME],
   ["a schema", "properties", ...PROPERTIES],
-  ["a schema", "skipCompatibilityCheck", "true or false", [true, false], ["true", 1, null]],
+  ["a schema", "version", "an integer of at least 0", [0, 2], ["1", -1, 0.5, null]],
   [
     'the subscription "s"',
     "initialPosition",

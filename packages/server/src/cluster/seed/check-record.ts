@@ -33,7 +33,6 @@ const orNull = ([isValid, expected]: Check): Check => [
 
 const NAME: Check = [(value) => isText(value) && value !== "", "a name"];
 const TEXT: Check = [isText, "a text"];
-const FLAG: Check = [(value) => typeof value === "boolean", "true or false"];
 const TEXTS: Check = [(value) => Array.isArray(value) && value.every(isText), "a list of texts"];
 const LIST: Check = [Array.isArray, "a list"];
 const OBJECT: Check = [isObject, "an object"];
@@ -65,7 +64,7 @@ const SUBSCRIPTION: Fields<SeedSubscriptionOptions> = {
   initialPosition: named(/^(Earliest|Latest)$/, "Earliest or Latest"),
   properties: PROPERTIES,
 };
-const SCHEMA: Fields<SeedSchema> = { type: NAME, schema: ANY, properties: PROPERTIES, skipCompatibilityCheck: FLAG };
+const SCHEMA: Fields<SeedSchema> = { type: NAME, schema: ANY, properties: PROPERTIES, version: whole(0) };
 const MESSAGE: Fields<SeedMessage> = {
   value: ANY,
   base64: BASE64,

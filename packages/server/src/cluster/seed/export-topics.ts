@@ -32,16 +32,16 @@ export async function* exportTopic(admin: AdminContext, topic: string): AsyncGen
     ...(schemas[0] === undefined ? {} : { schema: seedSchema(schemas[0]) }),
     ...(subscriptions.size === 0 ? {} : { subscriptions: [...subscriptions] }),
   };
-  // The topic has accepted these versions, possibly under a strategy that neither it nor its copy has now.
-  for (const schema of schemas.slice(1)) {
-    yield { topic: name.toString(), schema: { ...seedSchema(schema), skipCompatibilityCheck: true } };
-  }
+  for (const schema of schemas.slice(1)) yield { topic: name.toString(), schema: seedSchema(schema) };
   for await (const message of topicMessages(admin, name)) {
     if (message.isEncrypted) {
       throw new SeedError("Unsupported", `${message.topic} contains encrypted messages, which cannot be exported`);
     }
     const seeded = seedMessage(withSeedTimes(message), schemas, partitions > 0);
-    yield { topic: name.toString(), messages: [inCopy(seeded, schemas)] };
+    // Without `null`, the seed would give the message the latest schema.
+    if (schemas.length > 0 && !schemas.some(({ version }) => version === seeded.schemaVersion))
+      seeded.schemaVersion = null;
+    yield { topic: name.toString(), messages: [seeded] };
   }
 }
 
@@ -60,16 +60,6 @@ function withSeedTimes(message: StoredMessage): StoredMessage {
   };
 }
 
-/**
- * Gives a message the version that its schema gets in the copy. The copy counts from 0, whereas the versions of a topic
- * continue after a deletion.
- */
-function inCopy(message: SeedMessage, schemas: readonly SchemaVersion[]): SeedMessage {
-  if (schemas.length === 0) return message;
-  const index = schemas.findIndex(({ version }) => version === message.schemaVersion);
-  return { ...message, schemaVersion: index < 0 ? null : index };
-}
-
 function nameOf(topic: unknown): TopicName {
   if (typeof topic !== "string") throw new TypeError(`a topic must be a name, not ${JSON.stringify(topic)}`);
   try {
@@ -79,12 +69,13 @@ function nameOf(topic: unknown): TopicName {
   }
 }
 
-function seedSchema({ type, data, properties }: SchemaVersion): SeedSchema {
+function seedSchema({ type, data, properties, version }: SchemaVersion): SeedSchema {
   const text = definitionText({ type, data });
   return {
     type: schemaTypeName(type),
     ...(text === "" ? {} : { schema: text }),
     ...(Object.keys(properties).length === 0 ? {} : { properties }),
+    version,
   };
 }
 

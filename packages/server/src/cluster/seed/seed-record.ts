@@ -22,8 +22,11 @@ export interface SeedSchema {
   schema?: unknown;
   /** Properties of the schema. Default: none. */
   properties?: Readonly<Record<string, string>>;
-  /** Adds the schema even if the topic's compatibility strategy rejects it. An export sets this for later versions. Default: false. */
-  skipCompatibilityCheck?: boolean;
+  /**
+   * The version that the schema had in an exported topic. The seed's messages refer to the schema by this number, whichever
+   * version it gets now. A topic has accepted such versions before, so only the first one is checked for compatibility.
+   */
+  version?: number;
 }
 
 /** A message of a seed. Needs either `value` or `base64`. */

@@ -80,6 +80,8 @@ export class Seeder {
   readonly #states = new Map<string, TopicState>();
   /** For each topic, the latest version of the schema that the records so far have given it. */
   readonly #schemaVersions = new Map<string, number>();
+  /** For each topic, the versions that its exported schemas have now, by their `version` in the seed. */
+  readonly #renumbered = new Map<string, Map<number, number>>();
   readonly #ownSchemas = new Map<SeedSchema, { topic: string; versions: readonly SchemaVersion[] }>();
   readonly #writers = new Map<string, Promise<TopicWriter>>();
   /** The codecs by the topic and the version of their schema. */
@@ -239,8 +241,10 @@ export class Seeder {
     if (record[OWN_SCHEMA] === true) return this.#write(target, messages, await this.#ownSchema(name, schema));
     if (schema !== undefined) {
       const definition = typeof schema.schema === "string" ? schema.schema : exactJson(schema.schema);
-      const strategy = schema.skipCompatibilityCheck === true ? "ALWAYS_COMPATIBLE" : undefined;
+      const renumbered = this.#renumbered.getOrInsert(name.toString(), new Map());
+      const strategy = schema.version !== undefined && renumbered.size > 0 ? "ALWAYS_COMPATIBLE" : undefined;
       const version = await addSchema(this.#admin, name, { ...schema, schema: definition }, strategy);
+      if (schema.version !== undefined) renumbered.set(schema.version, version);
       this.#schemaVersions.set(name.toString(), Math.max(version, this.#schemaVersions.get(name.toString()) ?? -1));
     }
     const options = new Map(Object.entries(subscriptionOptions));
@@ -315,7 +319,7 @@ export class Seeder {
     for (const given of messages) {
       this.#message = given;
       this.#step();
-      const schema = schemaOf(name, given, schemas);
+      const schema = schemaOf(name, given, schemas, this.#renumbered.get(name.toString()));
       const isExported = given.publishTime !== undefined && (own !== undefined || given.schemaVersion !== undefined);
       const { data, key } = await this.#encode(fullName, given, schema, isExported);
       const message = key === undefined ? given : withKey(given, key, isExported);
@@ -417,10 +421,12 @@ function schemaOf(
   name: TopicName,
   { schemaVersion }: SeedMessage,
   schemas: readonly SchemaVersion[],
+  renumbered: ReadonlyMap<number, number> | undefined,
 ): SchemaVersion | undefined {
   if (schemaVersion === undefined) return schemas.at(-1);
   if (schemaVersion === null) return undefined;
-  const found = schemas.find(({ version }) => version === schemaVersion);
+  const wanted = renumbered?.get(schemaVersion) ?? schemaVersion;
+  const found = schemas.find(({ version }) => version === wanted);
   if (found === undefined) throw new TypeError(`${name} has no version ${schemaVersion} of its schema`);
   return found;
 }
