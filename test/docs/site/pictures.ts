@@ -1,5 +1,5 @@
 // Replaces the pictures of the README and the home page.
-// node --conditions=source test/docs/site/pictures.ts
+// npm run build -w @pulsewire/console && node --conditions=source test/docs/site/pictures.ts
 import { join } from "node:path";
 import { MessageId, PulsarClient } from "@pulsewire/client";
 import { startCluster } from "@pulsewire/server";
