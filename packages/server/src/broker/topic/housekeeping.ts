@@ -114,7 +114,8 @@ export class TopicHousekeeping {
     const holders = topic
       .backlogHolders()
       .filter(({ name, cursor }) => name !== COMPACTION_CURSOR && cursor.backlogEntries > 0);
-    // The backlog keeps the topic until now.
+    // Record that the topic is still in use before its backlog expires. Otherwise, its idle time would count from the last
+    // check, which can be hours old in a long move of a test's clock, and the topic would be deleted early.
     this.inactivity.look();
     await Promise.all(holders.map((holder) => holder.expireBefore(before)));
   }
@@ -135,7 +136,7 @@ export class TopicHousekeeping {
       this.#watchedSinceMs = context.clock.monotonicMs();
       throw error;
     });
-    // The subscriptions keep the topic until now. In a long move of a test's clock, its last check can be hours old.
+    // As before an expiry of messages, record that the topic is still in use.
     this.inactivity.look();
     if (topic.isOpen) await Promise.all(expired().map((name) => subscriptions.delete(name)));
   }
