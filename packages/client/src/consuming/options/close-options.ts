@@ -16,7 +16,8 @@ export interface CloseOptions {
    * Maximum time in ms to wait for running work. Afterwards, closes anyway, and the broker delivers the unfinished messages
    * again. A drain then resolves with `drained: false`, at most half a second later. Without `drain`, a client still waits
    * for the sends of its connected producers. A fraction is rounded up, and a negative time means now. Default: the
-   * client's `operationTimeoutMs`. A drain waits longer while the jobs of a queue are within their `handlerTimeoutMs`.
+   * client's `operationTimeoutMs`, or for a drain until the jobs of a queue end or reach their `handlerTimeoutMs`, if that
+   * is later.
    */
   timeoutMs?: number;
 }
