@@ -555,3 +555,11 @@ it("rejects a value that is no longer valid, also after it has left out an inval
   const validator = z.object({ note: z.string().min(3).default(""), id: z.string().refine((id) => unused.delete(id)) });
   expect(() => payloadOf(validator, { id: "ticket" })).toThrow("id cannot be read back");
 });
+
+it("rejects a list that valibot's union would empty, because an object without required fields takes it", () => {
+  const [options, list] = [v.object({ note: v.optional(v.string()) }), v.array(v.string())];
+  expect(v.parse(v.union([options, list]), ["a"])).toEqual({});
+  expect(() => jsonSchema(v.union([options, list])).encode(["a"])).toThrow("would be stored as the input");
+  const schema = jsonSchema(v.union([list, options]));
+  expect(schema.decode(schema.encode(["a"]))).toEqual(["a"]);
+});

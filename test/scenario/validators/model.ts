@@ -216,11 +216,13 @@ export class Generator {
         return model.parts.map((part) => this.value(part));
       case "sealed":
       case "union": {
-        // Some libraries let an object without required fields take a set, and drop its items.
+        // Some libraries let an object without required fields take a set or a list, and drop its items.
         const taker = model.parts.findIndex(
           (part) => part.kind === "object" && part.fields.every(({ presence }) => presence !== "required"),
         );
-        return this.value(this.pick(model.parts.filter(({ kind }, i) => kind !== "set" || taker < 0 || i < taker)));
+        const isTaken = ({ kind }: Model, i: number): boolean =>
+          /^(set|array|tuple)$/.test(kind) && taker >= 0 && i > taker;
+        return this.value(this.pick(model.parts.filter((part, i) => !isTaken(part, i))));
       }
       case "events":
         return this.value(this.pick(model.parts));
