@@ -15,6 +15,7 @@ it("the example service and a table view keep every order and key through 20 unl
   const broker = await startRealBroker([], { hasDefaults: true });
   onTestFinished(() => broker.stop());
   const admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
+  await admin.topics.create("orders");
   await using postgres = await startPostgres();
   const database = await ServiceDatabase.create(postgres);
   using fleet = new ServiceFleet({ PULSAR_URL: broker.serviceUrl, DATABASE_URL: postgres.url });
