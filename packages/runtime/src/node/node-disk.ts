@@ -170,8 +170,9 @@ export function createNodeDisk(root: string, platform: string = process.platform
     async syncFolder(path: string): Promise<void> {
       // Windows cannot sync folders. NTFS writes changes of names to its own journal.
       if (platform === "win32") return;
-      await using handle = await open(at(path), "r");
-      await promisify(fsync)(handle.fd);
+      // Yarn's Plug'n'Play replaces the handles of Node by its own, which `await using` cannot dispose of.
+      const handle = await open(at(path), "r");
+      await promisify(fsync)(handle.fd).finally(() => handle.close());
     },
     async usage() {
       const { blocks, bavail, bsize } = await statfs(root);
