@@ -141,7 +141,7 @@ export const TRANSACTIONS: readonly Case[] = [
   },
   {
     name: "transaction: a conflict in a batch names the messages that are already acknowledged",
-    async run({ client, topic }) {
+    async run({ client, topic, limits }) {
       const t = topic("txn-batch-conflict");
       const consumer = await client.subscribe({ topic: t, subscription: "s", type: "Shared" });
       const producer = await client.createProducer({ topic: t, batchingMaxPublishDelayMs: 500 });
@@ -162,7 +162,10 @@ export const TRANSACTIONS: readonly Case[] = [
       await second.abort();
       await first.commit();
       const third = await client.newTransaction();
-      equal(await failures(third, messages), conflicts, "failures after its commit");
+      // A broker without batch indexes answers as if a transaction still held the batch, so the client repeats no part of it.
+      // The last message has a request of its own, which succeeds.
+      const named = limits.keepsBatchIndexes ? conflicts : numbers(0, 69).map((text) => [text, "TransactionConflict"]);
+      equal(await failures(third, messages), named, "failures after its commit");
       await third.abort();
       const last = await client.newTransaction();
       const others = messages.filter((message) => !held.includes(message));
