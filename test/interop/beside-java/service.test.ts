@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { startRealBroker } from "../../support/real-broker.ts";
 import { until } from "../client/kit.ts";
 import { ServiceDatabase } from "../cluster/service-database.ts";
-import { type Order, ServiceFleet } from "../cluster/service-fleet.ts";
+import { createServiceTopics, type Order, ServiceFleet } from "../cluster/service-fleet.ts";
 import { findDisorder } from "../cluster/write-order.ts";
 import { startPostgres } from "../postgres.ts";
 
@@ -15,7 +15,7 @@ it("the example service and a table view keep every order and key through 20 unl
   const broker = await startRealBroker([], { hasDefaults: true });
   onTestFinished(() => broker.stop());
   const admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
-  await admin.topics.create("orders");
+  await createServiceTopics(admin, 0);
   await using postgres = await startPostgres();
   const database = await ServiceDatabase.create(postgres);
   using fleet = new ServiceFleet({ PULSAR_URL: broker.serviceUrl, DATABASE_URL: postgres.url });

@@ -6,7 +6,7 @@ import { startRealBroker } from "../../support/real-broker.ts";
 import { sleep } from "../client/kit.ts";
 import { startPostgres } from "../postgres.ts";
 import { ALWAYS, ServiceDatabase } from "./service-database.ts";
-import { ServiceFleet } from "./service-fleet.ts";
+import { createServiceTopics, ServiceFleet } from "./service-fleet.ts";
 import { findDisorder } from "./write-order.ts";
 
 const PROCESSES = 2;
@@ -23,7 +23,7 @@ it("the example service waits out three minutes without its database", async () 
   const broker = await startRealBroker([], { hasDefaults: true });
   onTestFinished(() => broker.stop());
   const admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
-  await admin.topics.createPartitioned("orders", 2);
+  await createServiceTopics(admin, 2);
   await using postgres = await startPostgres();
   const database = await ServiceDatabase.create(postgres);
   await database.reject(POISON, ALWAYS);

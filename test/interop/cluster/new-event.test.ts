@@ -7,7 +7,7 @@ import { root } from "../../support/bundle.ts";
 import { startRealBroker } from "../../support/real-broker.ts";
 import { startPostgres } from "../postgres.ts";
 import { ServiceDatabase } from "./service-database.ts";
-import { ServiceFleet } from "./service-fleet.ts";
+import { createServiceTopics, ServiceFleet } from "./service-fleet.ts";
 
 const CUSTOMERS = Array.from({ length: 40 }, (_, i) => `customer-${i}`);
 const PATIENCE = { timeout: 120_000, interval: 100 };
@@ -28,7 +28,7 @@ it("the example service gains an event type in a rolling deployment, in order an
   const broker = await startRealBroker([], { hasDefaults: true });
   onTestFinished(() => broker.stop());
   const admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
-  await admin.topics.createPartitioned("orders", 2);
+  await createServiceTopics(admin, 2);
   await admin.topics.create("orders-billing-DLQ");
   await using postgres = await startPostgres();
   const database = await ServiceDatabase.create(postgres);

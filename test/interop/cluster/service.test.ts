@@ -7,7 +7,7 @@ import { sleep } from "../client/kit.ts";
 import { type Postgres, startPostgres } from "../postgres.ts";
 import { SERVICE_URL, startRealCluster } from "./real-cluster.ts";
 import { ALWAYS, ServiceDatabase } from "./service-database.ts";
-import { type Order, ServiceFleet } from "./service-fleet.ts";
+import { createServiceTopics, type Order, ServiceFleet } from "./service-fleet.ts";
 import { findDisorder } from "./write-order.ts";
 
 const PROCESSES = 3;
@@ -114,7 +114,7 @@ it.each(["4.2.4", "4.0.8"] as const)(
       version,
     );
     expect(await admin.brokers.version()).toBe(version);
-    await admin.topics.createPartitioned("orders", 4);
+    await createServiceTopics(admin, 4);
     await using client = new PulsarClient({ serviceUrl: SERVICE_URL });
     await using postgres = await startPostgres();
     const database = await ServiceDatabase.create(postgres);

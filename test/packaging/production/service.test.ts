@@ -4,7 +4,7 @@ import { PulsarAdmin } from "@pulsewire/client/admin";
 import { expect, it, onTestFinished } from "vitest";
 import { sleep } from "../../interop/client/kit.ts";
 import { ServiceDatabase } from "../../interop/cluster/service-database.ts";
-import { ServiceFleet } from "../../interop/cluster/service-fleet.ts";
+import { createServiceTopics, ServiceFleet } from "../../interop/cluster/service-fleet.ts";
 import { findDisorder } from "../../interop/cluster/write-order.ts";
 import { startPostgres } from "../../interop/postgres.ts";
 import { startRealBroker } from "../../support/real-broker.ts";
@@ -23,7 +23,7 @@ it("the example service outlasts a stopped database, a read-only one and 500 bad
   const broker = await startRealBroker([], { hasDefaults: true });
   onTestFinished(() => broker.stop());
   const admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
-  await admin.topics.createPartitioned("orders", 2);
+  await createServiceTopics(admin, 2);
   await using postgres = await startPostgres();
   const database = await ServiceDatabase.create(postgres);
   using fleet = new ServiceFleet({ PULSAR_URL: broker.serviceUrl, DATABASE_URL: postgres.url });
