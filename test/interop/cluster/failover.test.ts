@@ -56,7 +56,7 @@ it("takes a reader, a table view and a worker to another real cluster and back w
   const missing = (keys = sent) => keys.filter((key) => !read.has(key) || !handled.has(key) || !view.has(key));
 
   await send(app, "east");
-  await eventually(missing).toEqual([]);
+  await eventually(() => missing()).toEqual([]);
   expect(gaps).toEqual([]);
   const eastPosition = reader.position;
 
@@ -71,7 +71,7 @@ it("takes a reader, a table view and a worker to another real cluster and back w
   await send(inWest, "before the return");
   await eventually(() => gaps.length).toBe(4);
   await send(app, "east again");
-  await eventually(missing).toEqual([]);
+  await eventually(() => missing()).toEqual([]);
   expect(view.size).toBe(sent.length);
   await eventually(async () => (await admin.topics.partitionedStats(NAME)).subscriptions.billing?.msgBacklog).toBe(0);
 
