@@ -1,4 +1,3 @@
-import { EVENTS } from "./ordinary/days.ts";
 import type { Measures } from "./ordinary/measures.ts";
 import type { Runs } from "./ordinary/observations.ts";
 
@@ -13,25 +12,4 @@ interface DeliberateChange {
 }
 
 /** The deliberate changes since the last release. Empty this list when you record a release. */
-export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [
-  {
-    upgradeStep: "`send` of `ClientPulsar` needs a `replyTopic` for each calling service.",
-    breaks: ["documentation examples docs/guides/nestjs.md runs without a pitfall", "examples/nestjs"],
-  },
-  {
-    upgradeStep: "`tail --subscription` needs `--acknowledge` to write into a pipe, as in scripts and CI.",
-    breaks: ["the shell blocks of docs/guides/bad-release.md succeed"],
-  },
-  {
-    upgradeStep: "After a rewind, a key that stays with its worker ends with its newest message.",
-    // An acknowledgement that meets an unload waits until its message comes again. Two trades have six orders.
-    allows({ plan, baseline }) {
-      const keepsOrder = plan.program.parts.some(
-        (part) => part.role === "worker" && part.type !== "Shared" && !/receive|listener|compat/.test(part.way),
-      );
-      const unloads = plan.day.events.reduce((sum, name) => sum + (EVENTS[name].unloads ?? 0), 0);
-      const entryBytes = Math.max(0, ...baseline.traffic.entries.map(({ bytes }) => bytes));
-      return { "needless dispatched bytes": keepsOrder ? unloads * 6 * entryBytes : 0 };
-    },
-  },
-];
+export const DELIBERATE_CHANGES: readonly DeliberateChange[] = [];
