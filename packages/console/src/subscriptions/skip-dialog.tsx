@@ -75,7 +75,8 @@ function FirstMessage({ topic, id }: { topic: TopicRef; id: string }): ReactNode
     ["skipped", topic.name, id],
     async (cluster) => (await readMessage(cluster, topic, id)) ?? null,
   );
-  if (!data) return null;
+  // The empty line keeps the button below from moving when the message arrives.
+  if (!data) return <div className="mono">&nbsp;</div>;
   return (
     <div className="mono">
       {data.key !== undefined && <b>{data.key} </b>}
