@@ -165,8 +165,8 @@ it("refuses without a retry topic, shows the copies that wait there, and sends t
   await button("Send on…").click();
   await button("Return 3 letters").click();
   await view.shows("There are no dead letters to return");
-  const stats = await Promise.all([0, 1, 2].map((n) => admin.topics.stats(`orders-partition-${n}`)));
-  expect(stats.map(({ msgInCounter }) => msgInCounter)).toEqual([1, 0, 2]);
+  const stored = async (n) => (await admin.topics.stats(`orders-partition-${n}`)).msgInCounter;
+  await expect.poll(() => Promise.all([0, 1, 2].map(stored))).toEqual([1, 0, 2]);
 
   await view.open("topic/subscriptions?topic=orders");
   await view.page.getByRole("button", { name: /^Delete/ }).click();
