@@ -10,8 +10,6 @@ interface DayEvent {
   readonly settings?: ClusterSettings;
   /** How often it ends the program's connections. */
   readonly cuts?: number;
-  /** How often a broker closes the program's producers or consumers, and keeps the connection. */
-  readonly unloads?: number;
   happen(world: World): Promise<void>;
 }
 
@@ -21,14 +19,12 @@ const CHECK_MS = 65_000;
 
 export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
   unload: {
-    unloads: 1,
     async happen({ admin }) {
       await admin.topics.unload(ORDERS);
       await admin.topics.unload(INVOICES);
     },
   },
   rebalance: {
-    unloads: 1,
     async happen({ admin }) {
       await admin.namespaces.unload(SHOP);
       await admin.namespaces.unload(BILLING);
@@ -75,7 +71,6 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   dispatchRate: {
-    unloads: 1,
     async happen(world) {
       const { namespaces, topics } = world.admin;
       const rate = { dispatchThrottlingRateInMsg: 10, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 1 };
@@ -127,7 +122,6 @@ export const EVENTS: Readonly<Record<EventName, DayEvent>> = {
     },
   },
   quotaHoldsProducers: {
-    unloads: 1,
     async happen(world) {
       const { namespaces } = world.admin;
       const policy = world.plan.day.isBusy ? "producer_request_hold" : "producer_exception";
