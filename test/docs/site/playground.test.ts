@@ -168,6 +168,8 @@ it("draws what the admin API reports, before and after a broker and a bookie are
   /** Compares the nodes in use, and the ways of the next orders, with the admin API. */
   const compare = async () => {
     await flows();
+    // Orders flow again as soon as the first worker is back.
+    await eventually(async () => (await reported()).workers).toEqual(["worker-1", "worker-2"]);
     const facts = await reported();
     await eventually(drawn).toEqual(facts);
     const dots = await watchDots();
