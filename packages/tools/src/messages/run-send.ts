@@ -109,7 +109,7 @@ async function openSender(cluster: OpenCluster, topic: TopicRef, { hashingScheme
       `The admin API could not show or delete a topic named "${topic.localName}". Choose another name`,
     );
   }
-  const sender = await TopicSender.open(cluster, topic.name, hashingScheme && { hashingScheme }).catch(
+  const sender = await TopicSender.open(cluster, topic, hashingScheme && { hashingScheme }).catch(
     async (error: unknown) => {
       throw isNotFound(error) ? await notFound(cluster, topic) : error;
     },

@@ -40,7 +40,7 @@ const PROGRESS_STEP = 500;
 /** Changes nothing, and resolves with sentences on what an import does with schemas. Rejects with the first invalid line. */
 export async function checkLines(cluster: Cluster, topic: TopicRef, lines: readonly NumberedLine[]): Promise<string[]> {
   const notices: string[] = [];
-  await using sender = await TopicSender.open(cluster, topic.name);
+  await using sender = await TopicSender.open(cluster, topic);
   const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
   encoder.wouldRegister = [];
   await encodeAll(encoder, lines);
@@ -69,7 +69,7 @@ export async function importLines(
   await checkLines(cluster, topic, lines);
   const notices: string[] = [];
   if (signal?.aborted) return { sent: 0, notices };
-  await using sender = await TopicSender.open(cluster, topic.name);
+  await using sender = await TopicSender.open(cluster, topic);
   try {
     const encoder = await LineEncoder.open(cluster, sender, (notice) => notices.push(notice));
     for (const [index, message] of (await encodeAll(encoder, lines)).entries()) {

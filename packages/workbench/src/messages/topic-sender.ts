@@ -1,5 +1,7 @@
 import type { MessageId, Producer, ProducerOptions, PulsarClient, Schema, SchemaInfo } from "@pulsewire/client";
+import { STARTS_SUFFIX } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
+import { isSystemTopic, type TopicRef } from "../topics/topic-name.ts";
 import { type OutgoingMessage, producerMessageOf } from "./outgoing.ts";
 
 /** The number of messages, and of their bytes, that can wait for the broker's confirmation. */
@@ -18,7 +20,7 @@ export interface SendFailure {
 
 type Routing = Pick<ProducerOptions, "hashingScheme">;
 
-/** Sends a stream of messages to a topic, in order and in constant memory. */
+/** Sends a stream of messages to a topic, in order and in constant memory. A job of a queue gets an entry of its own. */
 export class TopicSender implements AsyncDisposable {
   readonly topic: string;
   /** The latest schema of the topic when the sender was opened. */
@@ -31,6 +33,7 @@ export class TopicSender implements AsyncDisposable {
   onFailure: (() => void) | undefined;
   readonly #client: PulsarClient;
   readonly #routing: Routing;
+  readonly #allowsChunks: boolean;
   readonly #batching: Producer;
   #chunking: Producer | undefined;
   #current: Producer;
@@ -41,17 +44,21 @@ export class TopicSender implements AsyncDisposable {
   #waiting: { readonly pendingMax: number; resolve(): void } | undefined;
 
   /** Connects to a topic, which the broker can create for this. Rejects with a `PulsarError`. */
-  static async open(cluster: Cluster, topic: string, routing: Routing = {}): Promise<TopicSender> {
+  static async open(cluster: Cluster, topic: TopicRef, routing: Routing = {}): Promise<TopicSender> {
     const client = await cluster.client();
+    const hasJobs = await isQueue(client, topic);
     const { producer, latest } = await openWithLatest(client, {
       ...routing,
-      topic,
+      topic: topic.name,
+      // One worker would get all jobs of a batch.
+      batchingEnabled: !hasJobs,
       // With sequence ids, a batch ends when the key changes. This keeps the order, and suits Key_Shared consumers.
       batchingType: "KeyBased",
       // A pipe delivers only a few hundred lines at a time.
       batchingMaxPublishDelayMs: 10,
     });
-    return new TopicSender(client, topic, producer, latest, routing);
+    const allowsChunks = !hasJobs && !topic.name.startsWith("non-persistent:");
+    return new TopicSender(client, topic.name, producer, latest, routing, allowsChunks);
   }
 
   private constructor(
@@ -60,8 +67,10 @@ export class TopicSender implements AsyncDisposable {
     producer: Producer,
     schema: SchemaInfo | undefined,
     routing: Routing,
+    allowsChunks: boolean,
   ) {
     this.#routing = routing;
+    this.#allowsChunks = allowsChunks;
     this.topic = topic;
     this.schema = schema;
     this.#client = client;
@@ -75,7 +84,7 @@ export class TopicSender implements AsyncDisposable {
    */
   send(message: OutgoingMessage, number: number): Promise<void> | undefined {
     const bytes = message.data?.length ?? 0;
-    const isLarge = bytes > BATCHED_BYTES_MAX && !this.topic.startsWith("non-persistent:");
+    const isLarge = bytes > BATCHED_BYTES_MAX && this.#allowsChunks;
     if (this.#current !== (isLarge ? this.#chunking : this.#batching)) return this.#switchFor(message, number, isLarge);
     const sent = producerMessageOf(message);
     sent.sequenceId = this.#sequenceId++;
@@ -182,6 +191,16 @@ export class TopicSender implements AsyncDisposable {
 }
 
 const LIMITS = { maxPendingMessages: PENDING_MAX, blockIfQueueFull: true };
+
+/** Resolves with whether a topic has the marks of a queue beside it, and with `false` if the role may not ask for them. */
+async function isQueue(client: PulsarClient, topic: TopicRef): Promise<boolean> {
+  // The client cannot always tell whether other kinds of topics exist.
+  if (!topic.isPersistent || isSystemTopic(topic)) return false;
+  return await client.getPartitionsForTopic(topic.name + STARTS_SUFFIX).then(
+    () => true,
+    () => false,
+  );
+}
 
 /** Returns a schema that sends payloads as they are. */
 function rawSchema(info: SchemaInfo | undefined): Schema<Uint8Array> {

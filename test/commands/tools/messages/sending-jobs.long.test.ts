@@ -1,0 +1,106 @@
+// The broker gives an entry to one worker, so the tools store each job of a queue as one entry.
+import { Readable } from "node:stream";
+import { defineQueue, defineTopic, tokenAuthentication } from "@pulsewire/client";
+import { PulsarAdmin } from "@pulsewire/client/admin";
+import { createNodeRuntime } from "@pulsewire/runtime/node";
+import { startTestCluster } from "@pulsewire/server/testing";
+import { fromJsonLines, importLines } from "@pulsewire/workbench/messages/import-lines";
+import { SignJWT } from "jose";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
+import { startRunningCluster } from "../../../../packages/server/src/cluster/running-cluster.ts";
+import { runSend } from "../../../../packages/tools/src/messages/run-send.ts";
+import { topicNamed } from "../../../../packages/tools/src/target/find-topic.ts";
+
+const jobs = defineQueue("shop/eu/jobs");
+const TEXTS = ["a", "b", "c", "d", "e"];
+
+async function start(options = {}) {
+  const t = await startTestCluster({ topics: [jobs, defineTopic("shop/eu/events")], ...options });
+  onTestFinished(() => t.close());
+  await t.admin.subscriptions.create("shop/eu/events", "workers");
+  const errors = [];
+  const spy = vi.spyOn(console, "error").mockImplementation((line) => void errors.push(line));
+  onTestFinished(() => spy.mockRestore());
+  const send = (topic, texts, flags = {}) =>
+    runSend(topic, [], { url: t.serviceUrl, ...flags }, createNodeRuntime(), () =>
+      Readable.from([Buffer.from(texts.join("\n"))]),
+    );
+  return {
+    t,
+    errors,
+    send,
+    import: (topic, texts) =>
+      importLines(
+        { admin: t.admin, client: async () => t.client },
+        topicNamed(topic),
+        fromJsonLines(Buffer.from(texts.map((value) => JSON.stringify({ value })).join("\n")), "jobs.jsonl"),
+      ),
+    stored: async (topic) => ({
+      texts: (await t.messages(topic)).map((message) => message.text()),
+      entries: (await t.admin.topics.stats(topic)).subscriptions.workers.msgBacklog,
+    }),
+  };
+}
+
+describe.each([
+  ["today's brokers", {}],
+  [
+    "brokers that create the topics that a client asks for",
+    { pulsarVersion: "3.0", settings: { allowAutoTopicCreationType: "partitioned" } },
+  ],
+])("on %s", (_, options) => {
+  it.each(["send", "import"])("%s batches the messages of a topic, but not the jobs of a queue", async (way) => {
+    const tools = await start(options);
+    await tools[way]("shop/eu/jobs", TEXTS);
+    await tools[way]("shop/eu/events", TEXTS);
+    expect(await tools.stored("shop/eu/jobs")).toEqual({ texts: TEXTS, entries: 5 });
+    const events = await tools.stored("shop/eu/events");
+    expect(events.texts).toEqual(TEXTS);
+    expect(events.entries).toBeLessThan(5);
+    expect(String(await tools.t.admin.topics.list("shop/eu"))).not.toContain("events-workers");
+  });
+
+  it.each(["non-persistent://shop/eu/ticks", "shop/eu/__own"])("creates no topic beside %s", async (topic) => {
+    const { t, send } = await start(options);
+    expect(await send(topic, TEXTS)).toBe(0);
+    for (const domain of ["persistent", "non-persistent"]) {
+      const path = `/admin/v2/${domain}/shop/eu/partitioned`;
+      expect(await t.admin.request("GET", path, { query: { includeSystemTopic: true } })).not.toContainEqual(
+        expect.stringMatching(/(ticks|own)-workers/),
+      );
+    }
+  });
+});
+
+it("rejects a job above the broker's limit, and sends such a message to a topic in chunks", async () => {
+  const { send, stored, errors } = await start({ settings: { maxMessageSize: 200_000 } });
+  const [large, huge] = ["l".repeat(100_000), "h".repeat(300_000)];
+  expect(await send("shop/eu/jobs", ["a", large, huge])).toBe(1);
+  expect(errors.at(-1)).toMatch(/^Line 3: .*2 messages were sent/);
+  expect(await stored("shop/eu/jobs")).toEqual({ texts: ["a", large], entries: 2 });
+  expect(await send("shop/eu/events", [huge])).toBe(0);
+  expect(await stored("shop/eu/events")).toEqual({ texts: [huge], entries: 2 });
+});
+
+it("sends for a role that may only produce to the topic", async () => {
+  const secret = new Uint8Array(32).fill(7);
+  const tokenOf = (sub) => new SignJWT({ sub }).setProtectedHeader({ alg: "HS256" }).sign(secret);
+  await using secure = await startRunningCluster({
+    settings: {
+      authenticationEnabled: true,
+      authenticationProviders: "org.apache.pulsar.broker.authentication.AuthenticationProviderToken",
+      tokenSecretKey: `data:;base64,${secret.toBase64()}`,
+      authorizationEnabled: true,
+      superUserRoles: "admin",
+    },
+  });
+  const authentication = tokenAuthentication(await tokenOf("admin"));
+  const owner = new PulsarAdmin({ serviceUrl: secure.adminUrl, authentication });
+  await owner.subscriptions.create("orders", "billing");
+  await owner.topics.grant("orders", "shop", ["produce"]);
+  expect(
+    await runCli("send", "orders", ...TEXTS, "--url", secure.serviceUrl, "--token", await tokenOf("shop")),
+  ).toEqual([0, expect.stringMatching(/^Sent 5 messages to orders\.\s*$/)]);
+  expect((await owner.topics.stats("orders")).subscriptions.billing.msgBacklog).toBe(1);
+});
