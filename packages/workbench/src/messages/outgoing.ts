@@ -3,6 +3,7 @@ import type { StoredSchema } from "@pulsewire/client/admin";
 import { type AvroType, indentedJson, parseAvro, parseWrittenJson } from "@pulsewire/schemas";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
+import { isQueue } from "../topics/queues.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
 import { isSendableEventTime } from "./event-time.ts";
 import { schemaInfoOf } from "./line-schema.ts";
@@ -22,6 +23,13 @@ export interface OutgoingMessage {
   readonly eventTime?: number | undefined;
   readonly deliverAfterMs?: number | undefined;
   readonly deliverAt?: number | undefined;
+}
+
+/** Larger messages gain nothing from batches, and may need chunks. A producer cannot have both. */
+const BATCHED_BYTES_MAX = 64 * 1024;
+
+export function mayNeedChunks({ data }: OutgoingMessage): boolean {
+  return (data?.length ?? 0) > BATCHED_BYTES_MAX;
 }
 
 /**
@@ -54,6 +62,8 @@ async function sendWith(
   const { autoProduceSchema, bytesSchema } = await import("@pulsewire/client");
   const { avroFormat } = await import("./avro-format.ts");
   const client = await cluster.client();
+  // Pulsar can stop delivering if workers hold parts of a job.
+  const hasLargeJob = messages.some(mayNeedChunks) && (await isQueue(client, topic));
   await using producer = await client.createProducer({
     topic: topic.name,
     schema:
@@ -65,7 +75,7 @@ async function sendWith(
     maxPendingMessages: 1000,
     // A batch with several keys would go to a single Key_Shared consumer.
     batchingEnabled: false,
-    chunkingEnabled: topic.isPersistent,
+    chunkingEnabled: topic.isPersistent && !hasLargeJob,
   });
   const sending = messages.map(async (message) => {
     const { data, ...rest } = producerMessageOf(message);

@@ -1,15 +1,12 @@
 import type { MessageId, Producer, ProducerOptions, PulsarClient, Schema, SchemaInfo } from "@pulsewire/client";
-import { STARTS_SUFFIX } from "@pulsewire/protocol/letters";
 import type { Cluster } from "../cluster.ts";
-import { isSystemTopic, type TopicRef } from "../topics/topic-name.ts";
-import { type OutgoingMessage, producerMessageOf } from "./outgoing.ts";
+import { isQueue } from "../topics/queues.ts";
+import type { TopicRef } from "../topics/topic-name.ts";
+import { mayNeedChunks, type OutgoingMessage, producerMessageOf } from "./outgoing.ts";
 
 /** The number of messages, and of their bytes, that can wait for the broker's confirmation. */
 const PENDING_MAX = 4000;
 const PENDING_BYTES_MAX = 16 * 1024 * 1024;
-
-/** Larger messages gain nothing from batches, and may need chunks. A producer cannot have both. */
-const BATCHED_BYTES_MAX = 64 * 1024;
 
 /** The first message that the broker has not stored. */
 export interface SendFailure {
@@ -57,8 +54,7 @@ export class TopicSender implements AsyncDisposable {
       // A pipe delivers only a few hundred lines at a time.
       batchingMaxPublishDelayMs: 10,
     });
-    const allowsChunks = !hasJobs && !topic.name.startsWith("non-persistent:");
-    return new TopicSender(client, topic.name, producer, latest, routing, allowsChunks);
+    return new TopicSender(client, topic.name, producer, latest, routing, topic.isPersistent && !hasJobs);
   }
 
   private constructor(
@@ -84,7 +80,7 @@ export class TopicSender implements AsyncDisposable {
    */
   send(message: OutgoingMessage, number: number): Promise<void> | undefined {
     const bytes = message.data?.length ?? 0;
-    const isLarge = bytes > BATCHED_BYTES_MAX && this.#allowsChunks;
+    const isLarge = mayNeedChunks(message) && this.#allowsChunks;
     if (this.#current !== (isLarge ? this.#chunking : this.#batching)) return this.#switchFor(message, number, isLarge);
     const sent = producerMessageOf(message);
     sent.sequenceId = this.#sequenceId++;
@@ -191,16 +187,6 @@ export class TopicSender implements AsyncDisposable {
 }
 
 const LIMITS = { maxPendingMessages: PENDING_MAX, blockIfQueueFull: true };
-
-/** Resolves with whether a topic has the marks of a queue beside it, and with `false` if the role may not ask for them. */
-async function isQueue(client: PulsarClient, topic: TopicRef): Promise<boolean> {
-  // The client cannot always tell whether other kinds of topics exist.
-  if (!topic.isPersistent || isSystemTopic(topic)) return false;
-  return await client.getPartitionsForTopic(topic.name + STARTS_SUFFIX).then(
-    () => true,
-    () => false,
-  );
-}
 
 /** Returns a schema that sends payloads as they are. */
 function rawSchema(info: SchemaInfo | undefined): Schema<Uint8Array> {

@@ -5,6 +5,7 @@ import { PulsarAdmin } from "@pulsewire/client/admin";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { fromJsonLines, importLines } from "@pulsewire/workbench/messages/import-lines";
+import { sendAll } from "@pulsewire/workbench/messages/outgoing";
 import { SignJWT } from "jose";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
@@ -47,7 +48,14 @@ describe.each([
   ["today's brokers", {}],
   [
     "brokers that create the topics that a client asks for",
-    { pulsarVersion: "3.0", settings: { allowAutoTopicCreationType: "partitioned" } },
+    {
+      pulsarVersion: "2.10",
+      settings: {
+        allowAutoTopicCreationType: "partitioned",
+        systemTopicEnabled: true,
+        topicLevelPoliciesEnabled: true,
+      },
+    },
   ],
 ])("on %s", (_, options) => {
   it.each(["send", "import"])("%s batches the messages of a topic, but not the jobs of a queue", async (way) => {
@@ -61,16 +69,19 @@ describe.each([
     expect(String(await tools.t.admin.topics.list("shop/eu"))).not.toContain("events-workers");
   });
 
-  it.each(["non-persistent://shop/eu/ticks", "shop/eu/__own"])("creates no topic beside %s", async (topic) => {
-    const { t, send } = await start(options);
-    expect(await send(topic, TEXTS)).toBe(0);
-    for (const domain of ["persistent", "non-persistent"]) {
-      const path = `/admin/v2/${domain}/shop/eu/partitioned`;
-      expect(await t.admin.request("GET", path, { query: { includeSystemTopic: true } })).not.toContainEqual(
-        expect.stringMatching(/(ticks|own)-workers/),
-      );
-    }
-  });
+  it.each(["non-persistent://shop/eu/ticks", "shop/eu/__own", "pulsar/system/own"])(
+    "creates no topic beside %s",
+    async (topic) => {
+      const { t, send } = await start(options);
+      expect(await send(topic, TEXTS)).toBe(0);
+      for (const domain of ["persistent", "non-persistent"]) {
+        const path = `/admin/v2/${domain}/${topicNamed(topic).namespace}/partitioned`;
+        expect(await t.admin.request("GET", path, { query: { includeSystemTopic: true } })).not.toContainEqual(
+          expect.stringMatching(/(ticks|own)-workers/),
+        );
+      }
+    },
+  );
 });
 
 it("rejects a job above the broker's limit, and sends such a message to a topic in chunks", async () => {
@@ -81,6 +92,22 @@ it("rejects a job above the broker's limit, and sends such a message to a topic 
   expect(await stored("shop/eu/jobs")).toEqual({ texts: ["a", large], entries: 2 });
   expect(await send("shop/eu/events", [huge])).toBe(0);
   expect(await stored("shop/eu/events")).toEqual({ texts: [huge], entries: 2 });
+  expect(await send("non-persistent://shop/eu/ticks", [huge])).toBe(1);
+});
+
+it("sends no job in chunks from the console's form", async () => {
+  const { t, stored } = await start({ settings: { maxMessageSize: 200_000 } });
+  const texts = ["a", "h".repeat(300_000)];
+  const send = (topic) =>
+    sendAll(
+      { admin: t.admin, client: async () => t.client },
+      topicNamed(topic),
+      texts.map((text) => ({ data: Buffer.from(text) })),
+    );
+  await expect(send("shop/eu/jobs")).rejects.toMatchObject({ code: "MessageTooBig" });
+  expect(await stored("shop/eu/jobs")).toEqual({ texts: ["a"], entries: 1 });
+  await send("shop/eu/events");
+  expect(await stored("shop/eu/events")).toEqual({ texts, entries: 3 });
 });
 
 it("sends for a role that may only produce to the topic", async () => {
