@@ -52,7 +52,7 @@ describe("the policies of a move", () => {
     expect(await moved("--dry-run", "--switch")).toContain("set the policy maxMessageSize");
     expect(await target.admin.tenants.list()).not.toContain("acme");
     await moved("--switch");
-    expect(await take(await target.client.subscribe(billing), 3)).toEqual([1, 2, 3]);
+    expect(await take(await target.client.subscribe({ ...billing, type: "Exclusive" }), 3)).toEqual([1, 2, 3]);
     expect(await target.admin.topics.getPolicy(topic, "maxMessageSize")).toBe(1000);
     expect(await target.admin.namespaces.getPolicy(namespace, "delayedDelivery")).toEqual(delays);
   });
