@@ -14,7 +14,8 @@ export async function keepingPlan({ view }: Planning, wanted: WantedTopic): Prom
   const { name: topic, origin, policies, needsKeeping } = wanted;
   if (!needsKeeping) return {};
   const state = await view.contents(topic);
-  const parts = state?.parts ?? [];
+  // The plan creates missing partitions, which then have no subscription.
+  const parts = state?.missing.length === 0 ? state.parts : [];
   // The cursor of a compaction keeps all later messages, also without a threshold.
   if (parts.length > 0 && parts.every(({ stats }) => subscriptionsIn(stats).size > 0 || isCompacted(stats))) return {};
   const retention = (await view.inEffect(topic, "retention")).value as RetentionPolicies | null;

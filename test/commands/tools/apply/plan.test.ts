@@ -408,6 +408,9 @@ describe("a topic with setup that nothing keeps", () => {
     await s.t.admin.topics.createPartitioned("orders", 3);
     for (const index of [0, 2]) await s.t.admin.subscriptions.create(`orders-partition-${index}`, "s");
     expect(await causes(s, orders({}))).toEqual(["not-kept"]);
+    await s.t.admin.topics.delete("orders-partition-1");
+    expect(await causes(s, orders({}))).toEqual(["not-kept"]);
+    expect(await causes(s, subscribed(orders({}), "s"))).toEqual([]);
   });
 
   it("can declare what it inherits on a cluster without topic policies", async () => {
