@@ -29,6 +29,7 @@ module.exports = {
   ],
   "packages/client/src/admin": [".", "resources", "policies", "http"],
   "packages/client/src/consuming": [".", "handling", "engine", "subscription", "partition", "options"],
+  "packages/client/src/consuming/engine": ["queue", "calls", "outages", "settling", "loans", "."],
   "packages/client/src/consuming/subscription": ["topics", ".", "letters"],
   "packages/client/src/consuming/partition": [".", "intake", "chunks position", "acknowledging", "wire", "entries"],
   "packages/client/src/producing": [".", "partition", "options"],

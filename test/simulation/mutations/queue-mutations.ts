@@ -27,7 +27,7 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("take no turns", "one topic wins every race for a slot", [SLOTS, "this.#beginTurn(source.partition);", ""]),
   defect("count returns", "a job that returns to the broker loses an attempt", [
-    "consuming/engine/loan-attempt.ts",
+    "consuming/engine/calls/loan-attempt.ts",
     "options.isQueue ? 0 :",
     "options.isQueue ? this.message.redeliveryCount :",
   ]),
@@ -63,7 +63,7 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
     "",
   ]),
   defect("report long calls", "a call within its time limit causes a warning", [
-    "consuming/engine/slow-calls.ts",
+    "consuming/engine/calls/slow-calls.ts",
     "first.allowedMs + CHECK_MS",
     "0",
   ]),

@@ -1,10 +1,10 @@
 import type { Mutation } from "./mutation.ts";
 
-const STATES = "consuming/engine/message-states.ts";
-const LOANS = "consuming/engine/loans.ts";
-const OLD_CALLS = "consuming/engine/old-calls.ts";
-const OUTAGE = "consuming/engine/outage-gate.ts";
-const PROBE = "consuming/engine/outage-probe.ts";
+const STATES = "consuming/engine/settling/message-states.ts";
+const LOANS = "consuming/engine/loans/loans.ts";
+const OLD_CALLS = "consuming/engine/settling/old-calls.ts";
+const OUTAGE = "consuming/engine/outages/outage-gate.ts";
+const PROBE = "consuming/engine/outages/outage-probe.ts";
 
 /** Returns a defect in one file of the client. */
 function defect(name: string, breaks: string, [file, from, to]: readonly [string, string, string]): Mutation {
@@ -25,7 +25,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "",
   ]),
   defect("ignore the operator", "a skipped or expired message is retried forever", [
-    "consuming/engine/subscription-watch.ts",
+    "consuming/engine/settling/subscription-watch.ts",
     "this.#release(position.markDelete);",
     ";",
   ]),
@@ -60,7 +60,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "Math.ceil(Infinity /",
   ]),
   defect("let one key fill the queue", "the messages behind a failing one use all permits", [
-    "consuming/engine/scheduler.ts",
+    "consuming/engine/calls/scheduler.ts",
     "statesOf(later.message as ReceivedMessage).holdBack(later);",
     "",
   ]),
@@ -75,7 +75,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
     "",
   ]),
   defect("close a stream's consumer first", "messages that succeed after unsubscribing are delivered again", [
-    "consuming/engine/handlers.ts",
+    "consuming/engine/calls/handlers.ts",
     "statesOf(attempt.message).engine === this",
     "false",
   ]),

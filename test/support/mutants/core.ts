@@ -21,8 +21,8 @@ const AREAS: Record<string, readonly string[]> = {
   dispatch: [`${SERVER}/broker/subscription/dispatch/`, `${SERVER}/broker/subscription/consumer.ts`],
   redelivery: [
     `${CLIENT}/consuming/engine/failure-policy.ts`,
-    `${CLIENT}/consuming/engine/failed-messages.ts`,
-    `${CLIENT}/consuming/engine/delivery-history.ts`,
+    `${CLIENT}/consuming/engine/settling/failed-messages.ts`,
+    `${CLIENT}/consuming/engine/loans/delivery-history.ts`,
     `${CLIENT}/consuming/options/redelivery-backoff.ts`,
     `${CLIENT}/consuming/partition/acknowledging/redelivery.ts`,
     `${CLIENT}/consuming/partition/acknowledging/delay-queue.ts`,
@@ -45,7 +45,7 @@ const AREAS: Record<string, readonly string[]> = {
     `${RUNTIME}/node/websocket-channel.ts`,
     "protocol/src/websocket-extension.ts",
   ],
-  outages: [`${CLIENT}/consuming/engine/outage-`, `${CLIENT}/errors/outage.ts`],
+  outages: [`${CLIENT}/consuming/engine/outages/outage-`, `${CLIENT}/errors/outage.ts`],
   "position-check": [
     `${CLIENT}/consuming/partition/position/position-check.ts`,
     `${CLIENT}/consuming/partition/position/look.ts`,

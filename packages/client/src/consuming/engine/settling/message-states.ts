@@ -1,0 +1,739 @@
+import type { UnsettledMessage } from "@pulsewire/runtime";
+import type { CoordinatedTransaction } from "../../../coordinators/coordinated-transaction.ts";
+import { migratedError, takenBackError } from "../../../coordinators/transaction-checks.ts";
+import { type PulsarError, switchedError } from "../../../errors/errors.ts";
+import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
+import { type AckPlace, compareEntries, comparePlaces, placeKey, placeOf } from "../../partition/entries/places.ts";
+import { type MessageOwner, type MessageSink, ReceivedMessage } from "../../partition/entries/received-message.ts";
+import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
+import type { ConsumerHooks } from "../../subscription/consumer-hooks.ts";
+import { remainingDelayMs } from "../../subscription/letters/letter.ts";
+import type { LetterCause } from "../../subscription/letters/letter-reason.ts";
+import { isOfStartedBatch, type PartitionQueue } from "../../subscription/partition-queue.ts";
+import { DeliveryHistory } from "../loans/delivery-history.ts";
+import { type FailureCause, Loan, type Pending, type Processor } from "../loans/loan.ts";
+import { Loans, type MessageParts } from "../loans/loans.ts";
+import type { Engine, Reservation } from "../way-in.ts";
+import { DelayedMessages } from "./delayed-messages.ts";
+import { FailedMessages, REASONS } from "./failed-messages.ts";
+import { OldCalls } from "./old-calls.ts";
+import { SubscriptionWatch } from "./subscription-watch.ts";
+import type { TransactionMembers } from "./transaction-members.ts";
+
+/** Returns the states of the messages of a message's partition. */
+export function statesOf(message: ReceivedMessage): MessageStates {
+  return statesIn(message.entry.owner);
+}
+
+export function statesIn(partition: MessageOwner): MessageStates {
+  return partition.messages as MessageStates;
+}
+
+/** Returns unprocessed messages to their consumers. */
+export function putBack(messages: readonly ReceivedMessage[]): void {
+  for (const states of new Set(messages.map(statesOf))) {
+    states.putBack(messages.filter((message) => statesOf(message) === states));
+  }
+}
+
+/**
+ * Turns what the broker and the application do with the messages of one partition into changes of their loans. All ways
+ * of consuming go through this class.
+ */
+export class MessageStates implements MessageSink {
+  readonly partition: PartitionConsumer;
+  /** See `engineOf`. */
+  readonly engine: Engine;
+  readonly hooks: ConsumerHooks;
+  readonly watch: SubscriptionWatch;
+  readonly failures: FailedMessages;
+  readonly #parts: MessageParts;
+  readonly #loans: Loans;
+  #members: TransactionMembers | undefined;
+  readonly #oldCalls: OldCalls;
+  readonly #delayed: DelayedMessages;
+  /** The unacknowledged messages of a non-durable subscription by their ids, because a retry needs the payload. */
+  readonly #byId: WeakMap<AckPlace, ReceivedMessage> | undefined;
+  /** The deliveries whose letters are stored or on their way. */
+  readonly #forwarded = new WeakMap<ReceivedMessage, Promise<void>>();
+  /** The first generation since the latest seek or migration. */
+  #validFrom = 0;
+  /** The processor of the latest attempt. */
+  #processor: Processor | undefined;
+  /** Whether a processor has kept the order of a key. */
+  #holdsBack = false;
+  /** The last message that has arrived or started while others were held back, so that it can have passed them. */
+  #passedUpTo: AckPlace | undefined;
+  /** Whether a handler has ever got a transaction from the consumer. */
+  #isManaging = false;
+
+  constructor(queue: PartitionQueue, parts: MessageParts) {
+    this.partition = queue.partition;
+    this.engine = parts.engine;
+    this.hooks = parts.hooks;
+    this.#parts = parts;
+    this.#loans = new Loans(queue, parts, (due) => this.failures.onDue(due));
+    this.#byId = this.#loans.canRedeliver && !this.#loans.comesAgain ? new WeakMap() : undefined;
+    this.watch = new SubscriptionWatch(this.#loans);
+    this.failures = new FailedMessages(this.#loans, this.watch);
+    this.#oldCalls = new OldCalls(this.#loans);
+    this.#delayed = new DelayedMessages(this.#loans);
+  }
+
+  protected get loans(): Loans {
+    return this.#loans;
+  }
+
+  get unsettled(): number {
+    return this.#loans.table.unsettled;
+  }
+
+  get isDraining(): boolean {
+    return this.#loans.isDraining;
+  }
+
+  /** Lists the unsettled messages for a test cluster. */
+  listUnsettled(): UnsettledMessage[] {
+    const { table, timesOut } = this.#loans;
+    const { topic, options } = this.partition;
+    return table.unsettledPlaces().map((place) => ({ ...place, topic, subscription: options.subscription, timesOut }));
+  }
+
+  /** The number of messages that wait for a worker. */
+  get waiting(): number {
+    return this.#loans.table.all().filter((loan) => loan.awaitsWorker).length;
+  }
+
+  /** Whether a letter is on its way, and its message could be acknowledged afterwards. */
+  get isForwarding(): boolean {
+    return this.partition.connected && this.#loans.table.all().some(({ stage }) => stage === "forwarding");
+  }
+
+  // ---- from the broker
+
+  deliver(messages: readonly ReceivedMessage[]): void {
+    const loans = this.#loans;
+    const { inbox, context } = this.#parts;
+    const first = messages[0] as ReceivedMessage;
+    if (loans.isDraining) return;
+    this.watch.onDelivered();
+    this.#oldCalls.onDelivered(messages);
+    const isRepeated = loans.canRedeliver && loans.history.onEntry(first);
+    // The broker delays messages only on Shared and Key_Shared subscriptions, and Pulsar 2.10 none of a transaction.
+    // It can also deliver them a second early, which a queue does not accept.
+    const mayBeEarly =
+      !loans.isShared || this.partition.options.isQueue || first.entry.metadata.txnidLeastBits !== undefined;
+    const delays = mayBeEarly && this.partition.isRetryTopic;
+    const dateMs = this.#delayed.awaitedDateOf(first);
+    if (loans.scheduled.size > 0) this.#onPassing(messages.at(-1) as ReceivedMessage);
+    if (!isRepeated && !delays && dateMs === undefined) {
+      loans.queue.deliver(messages);
+      return;
+    }
+    // A transaction of any consumer aborts. The broker then redelivers whole batches, or all unacknowledged messages.
+    // This consumer can still have those in its receiver queue, so they need loans by which `#admits` finds the duplicates.
+    const isUnasked = isRepeated && this.partition.redelivery.followsAborts;
+    const mayBeQueued = isUnasked || (loans.isShared && first.batchSize > 1);
+    for (const queued of mayBeQueued ? inbox.messagesOf(first.entry) : []) this.#loanOf(queued);
+    const delayMs = delays ? remainingDelayMs(first, context.runtime.clock.now()) : 0;
+    const fresh = messages.filter((message) => this.#admits(message, delayMs, dateMs));
+    if (fresh.length > 0) loans.queue.deliver(fresh, isUnasked);
+    if (fresh.length < messages.length) this.partition.skipped(messages.length - fresh.length);
+  }
+
+  discard(picked: (message: ReceivedMessage) => boolean): number {
+    return this.#loans.releaseQueued(picked);
+  }
+
+  queued(): Generator<ReceivedMessage> {
+    return this.#loans.queued();
+  }
+
+  onRedelivering(): void {
+    const loans = this.#loans;
+    if (loans.isShared) loans.onTakenBack();
+    this.watch.reset();
+    this.#oldCalls.onRedelivering();
+    loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
+    for (const loan of loans.table.all()) {
+      // After a reconnection, only its ack timeout can bring the message of a non-durable subscription back.
+      if (!loans.comesAgain && !this.partition.connected && loans.timers.has(loan)) continue;
+      if (loan.stage === "application" && loan.attempt === undefined) loans.leaveToApplication(loan);
+    }
+  }
+
+  onLost(what: "activeRole" | "attachment" | "connection"): void {
+    const { partition, history, table, comesAgain } = this.#loans;
+    this.#parts.changes.notify();
+    history.forgetAcknowledged();
+    if (!comesAgain) return;
+    partition.skipped(partition.dropReceived());
+    this.#loans.onTakenBack();
+    const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
+    const isOrdered = this.#holdsBack && this.#processor?.orderedByKey === true;
+    if (!isWorking || !isOrdered) return;
+    if (what === "activeRole") this.#oldCalls.onInactive();
+    else this.#oldCalls.onDetached(what === "attachment");
+  }
+
+  onMoved(): void {
+    const loans = this.#loans;
+    this.#validFrom = this.partition.generation;
+    loans.table.settleUpTo();
+    for (const loan of loans.table.all()) if (!loan.isOver) loans.enter(loan, "released");
+    // `#passedUpTo` has to outlive the move if a message was delayed:
+    // 1. The consumer holds the delayed message 1 back, and the application gets message 2.
+    // 2. A seek releases all loans.
+    // 3. The application acknowledges message 2 cumulatively, which must not include message 1.
+    if (!this.#delayed.hasHeld) this.#passedUpTo = undefined;
+    this.#oldCalls.onMoved();
+    this.#delayed.onMoved();
+    loans.takenBack.clear();
+    loans.history = new DeliveryHistory();
+    this.failures.overdue.clear();
+    this.#parts.onSettled();
+  }
+
+  /** Nothing will settle the messages that the engine has, so a drain waits only for their calls. The application settles its own. */
+  onRefused(): void {
+    const { table } = this.#loans;
+    for (const { attempt, stage, place } of table.all())
+      if (attempt !== undefined || stage !== "application") table.settle(place);
+  }
+
+  onEnded(): void {
+    this.#loans.rewinding.clear();
+    this.#loans.timers.clear();
+    this.#loans.queue.onEnded();
+    for (const loan of this.#loans.table.all()) this.#loans.enter(loan, "released");
+    this.#parts.onPartitionEnded();
+    this.#parts.changes.notify();
+  }
+
+  // ---- towards the application
+
+  /**
+   * Prepares to leave the partition: drops the messages that the application has not started. The broker takes them back
+   * when the consumer closes, because it would count a request as a failure. `finishesBatches` keeps the started batches.
+   */
+  drain(finishesBatches: boolean): void {
+    const loans = this.#loans;
+    loans.queue.isDraining = true;
+    if (this.#oldCalls.isWaiting) void this.partition.acks.drop();
+    const all = loans.table.all();
+    this.failures.retry(all.filter((loan) => this.failures.isExhausted(loan)));
+    const isStarted = (message: ReceivedMessage): boolean => finishesBatches && isOfStartedBatch(message);
+    // A message must not start without the earlier ones of its key.
+    const ordered = all.flatMap(({ processor, message }) => (processor?.orderedByKey && message) || []);
+    const last = ordered.filter(isStarted).sort(comparePlaces).at(-1);
+    const isDropped = (message: ReceivedMessage | undefined): boolean =>
+      message === undefined || !(isStarted(message) || (last !== undefined && compareEntries(message, last) <= 0));
+    loans.releaseHeld(({ message }) => isDropped(message));
+    loans.releaseQueued(isDropped);
+  }
+
+  /** Records a message that leaves the receiver queue for the application. */
+  taken(message: ReceivedMessage): void {
+    const loans = this.#loans;
+    loans.queue.taken(message, this.#delayed.onTaken(message));
+    this.#byId?.set(message.messageId, message);
+    loans.unsettle(message);
+    if (message.note === undefined && !loans.timesOut && message.entry.redeliveryCount < loans.failuresMax) return;
+    const loan = this.#loanOf(message);
+    if (loan.attempt === undefined) loan.processor = undefined;
+    loan.pending = undefined;
+    loans.enter(loan, "application");
+  }
+
+  /** Assigns a message of the receiver queue to a processor. It stays `queued` if a worker can start it at once. */
+  claim(message: ReceivedMessage, processor: Processor, awaitsKey: boolean): Loan {
+    const loan = this.#loanOf(message);
+    loan.processor = processor;
+    if (this.failures.remainingMs(loan) > 0) {
+      this.#parts.inbox.queue.unclaim(message);
+      this.#resumeDelay(loan, "waiting");
+      this.partition.skipped(1);
+    } else if (awaitsKey) this.#loans.enter(loan, "claimed");
+    return loan;
+  }
+
+  /** Assigns a received message to a processor that starts it later. Releases the reservation if it cannot wait in it. */
+  reserve(message: ReceivedMessage, processor: Processor, reservation: Reservation): void {
+    const loans = this.#loans;
+    if (!this.mayStart(message)) return void reservation.release();
+    const found = (message.note as Loan | undefined) ?? loans.open(message, "application");
+    // Several operators of a shared observable get the same delivery, and each of them processes it.
+    const isTaken = found.stage !== "application" || found.attempt !== undefined;
+    const loan = isTaken ? loans.open(message.again(message.redeliveryCount), "application") : found;
+    loan.processor = processor;
+    if (!isTaken) {
+      message.entry.started.count--;
+      loans.settle(message);
+    }
+    if (processor.keepsFailed && this.failures.remainingMs(loan) > 0) this.#resumeDelay(loan, "waiting");
+    else loans.enter(loan, "reserved");
+    if (loan.stage === "reserved") loan.reservation = reservation;
+    else reservation.release();
+  }
+
+  /** Assigns the message of a running attempt to another processor. */
+  reassign(loan: Loan, message: ReceivedMessage, processor: Processor): void {
+    loan.processor = processor;
+    // A commit with an unknown outcome drops the copy of a message that had no order.
+    loan.message ??= message;
+  }
+
+  /** Returns whether an operator can start to process a received message. Otherwise, leaves the message to the broker. */
+  mayStart(message: ReceivedMessage): boolean {
+    if (message.entry.generation < this.#validFrom) return false;
+    const isWanted = !this.#loans.isDraining || (message.batchSize > 1 && this.partition.repeatsBatches);
+    if (isWanted && !this.#loans.isStale(message.entry)) return true;
+    const loan = this.#loans.find(message);
+    if (loan === undefined && this.#loans.table.isUnsettled(message))
+      this.partition.observer.ended(message, "returned");
+    if (loan?.attempt === undefined) this.#loans.settle(message);
+    return false;
+  }
+
+  /** See `Engine`. */
+  awaitsSettling(message: ReceivedMessage): boolean {
+    const loans = this.#loans;
+    return !loans.timesOut && !loans.isStale(message.entry) && loans.table.isUnsettled(message);
+  }
+
+  /** See `Loans`. */
+  mayHaveMoved(message: ReceivedMessage): boolean {
+    return this.#loans.mayHaveMoved(message);
+  }
+
+  /** Lets a claimed or reserved message wait behind a failed or slow one, without taking the place of other keys' messages. */
+  holdBack(loan: Loan): void {
+    const message = loan.message as ReceivedMessage;
+    const copy = message.again(message.redeliveryCount);
+    if (loan.stage === "reserved") this.#parts.inbox.onReturned(copy);
+    this.#loans.unqueue(loan);
+    loan.link(copy);
+    this.#loans.enter(loan, "ready");
+  }
+
+  /** Starts an attempt for a message of a processor. Returns the message that the application receives. */
+  start(loan: Loan, attempt: object): ReceivedMessage {
+    const { inbox } = this.#parts;
+    const { stage } = loan;
+    const message = loan.message as ReceivedMessage;
+    this.#processor = loan.processor;
+    this.#holdsBack ||= loan.isOrdered;
+    if (this.#isHolding) this.#onPassing(message);
+    loan.attempt = attempt;
+    loan.detail = loan.managed = undefined;
+    if (stage === "queued" || stage === "claimed") return inbox.queue.takeClaimed(message);
+    message.entry.started.count++;
+    loan.pending = undefined;
+    this.#loans.unsettle(message);
+    this.#loans.enter(loan, "application");
+    if (stage === "reserved") return message;
+    this.partition.observer.started(message);
+    return inbox.consumed(message);
+  }
+
+  /** Records that the application's code has returned. A failed transaction takes effect now. */
+  finish(loan: Loan, attempt: object): void {
+    this.#parts.changes.notify();
+    if (loan.attempt !== attempt) {
+      this.failures.overdue.delete(attempt);
+      return;
+    }
+    const loans = this.#loans;
+    loan.attempt = undefined;
+    if (loan.stage === "aborted") this.failures.retry(this.failures.fail(loan, (loan.pending as Pending).cause));
+    else if (loan.stage === "application" && !loans.timers.has(loan)) {
+      if (loans.isStale(loan)) loans.leaveToApplication(loan);
+      else if (loan.isRepeated) this.failures.offer([loan]);
+      else if (loan.failures === 0) loans.leaveToApplication(loan);
+    }
+    loan.processor?.onChanged(loan);
+  }
+
+  /** Returns unprocessed messages to the receiver queue. Skips those that the broker delivers again anyway. */
+  putBack(messages: readonly ReceivedMessage[]): void {
+    const loans = this.#loans;
+    const open = messages.filter((message) => (message.note ? !hasEnded(message) : this.mayStart(message)));
+    const found = new Set(open.map((message) => loans.find(message) ?? loans.open(message, "application")));
+    const isHeld = (loan: Loan): boolean => loan.isWithApplication || loan.awaitsWorker || loan.stage === "waiting";
+    loans.requeue([...found].filter((loan) => isHeld(loan) && loan.message && !loans.rewinding.has(loan)));
+  }
+
+  /** Stops the ack timeout of a message while an operator keeps it waiting, or starts it again. */
+  pauseTimeout(message: ReceivedMessage, isPaused: boolean): void {
+    const loan = this.#loans.find(message);
+    if (loan?.stage !== "application" || loan.place !== message) return;
+    if (isPaused) this.#loans.timers.delete(loan);
+    else this.#loans.startTimeout(loan);
+  }
+
+  /** Lets a consumer close although the application has a message. Returns whether the message was unsettled. */
+  abandon(place: AckPlace): boolean {
+    const isUnsettled = this.#loans.table.isUnsettled(place);
+    this.#loans.settle(place);
+    return isUnsettled;
+  }
+
+  /** Ends the loan of a running attempt. */
+  takeBack(loan: Loan): void {
+    if (!loan.isOver) this.#loans.enter(loan, "released");
+  }
+
+  // ---- from the application
+
+  /** Records the transaction that the consumer has begun for a message. */
+  manage(loan: Loan, transaction: CoordinatedTransaction): void {
+    this.#isManaging = true;
+    loan.managed = transaction;
+  }
+
+  /**
+   * Returns whether the consumer is going to make an acknowledgement itself, in the transaction of a running handler. An
+   * earlier one would outlive an abort, or make the abort fail messages that have not failed.
+   */
+  acknowledgesLater(target: AckPlace, transaction: CoordinatedTransaction | undefined): boolean {
+    const managed = this.#isManaging ? this.#loans.find(target)?.managed : undefined;
+    return managed?.state === "OPEN" && (transaction ?? managed) === managed;
+  }
+
+  acknowledge(target: AckPlace): Promise<void> {
+    const loans = this.#loans;
+    if (loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
+    this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
+    return this.#withhold(target) ?? loans.acknowledge(target);
+  }
+
+  /** Returns the result of an acknowledgement that must not be sent, or else `undefined`. See `OldCalls`. */
+  #withhold(target: AckPlace): Promise<void> | undefined {
+    const loans = this.#loans;
+    const running = target instanceof ReceivedMessage ? undefined : loans.table.get(target);
+    const delivery = running?.isInProgress ? running.place : target;
+    if (!(delivery instanceof ReceivedMessage)) return undefined;
+    const verdict = this.#oldCalls.onAcknowledged(delivery);
+    if (verdict === undefined) return undefined;
+    if (verdict === "waits") {
+      // The history acknowledges the next delivery of the message without a call.
+      this.partition.observer.acknowledged(delivery, false);
+      loans.acknowledged(delivery, loans.find(delivery));
+    } else {
+      // Without a timer, `finish` repeats the message or leaves it to the broker.
+      this.pauseTimeout(delivery, true);
+      loans.settle(delivery);
+    }
+    return this.partition.acks.drop();
+  }
+
+  acknowledgeCumulative(target: AckPlace): Promise<void> {
+    if (this.#loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
+    const { acknowledger, delivered, options } = this.partition;
+    if (options.isReader) return this.partition.acknowledgeRead(target);
+    const withheld = this.#withhold(target);
+    if (withheld !== undefined) return withheld;
+    const place = delivered.complete(target);
+    const covered = this.#coveredOneByOne(place);
+    if (covered !== undefined) return Promise.all(covered.map((one) => this.acknowledge(one))).then(() => undefined);
+    const sent = acknowledger.acknowledgeCumulative(place);
+    this.#loans.acknowledgedUpTo(place);
+    return sent;
+  }
+
+  /** Acknowledges messages as part of a transaction. Rejects with the first error. Each error fails the attempt of its message. */
+  async acknowledgeIn(
+    transaction: CoordinatedTransaction,
+    targets: readonly AckPlace[],
+    cause: FailureCause = "aborted",
+  ): Promise<void> {
+    let refusal: PulsarError | undefined;
+    const accepted = targets.filter((target) => {
+      const error = this.#decideIn(target);
+      refusal ??= error;
+      return error === undefined;
+    });
+    const pending: Pending = { transaction, cumulative: false, rewinds: false, cause };
+    await Promise.all([
+      refusal && transaction.fail(refusal),
+      this.#membersOf(transaction).acknowledgeIn(accepted, pending),
+    ]);
+  }
+
+  /** Same as `acknowledgeIn`, for a message and all earlier ones. */
+  async acknowledgeCumulativeIn(transaction: CoordinatedTransaction, target: AckPlace): Promise<void> {
+    const refusal = this.#decideIn(target);
+    if (refusal !== undefined) return transaction.fail(refusal);
+    const covered = this.#coveredOneByOne(this.partition.delivered.complete(target));
+    const open = covered?.filter((one) => this.#loans.find(one)?.stage !== "transaction");
+    const pending: Pending = { transaction, cumulative: open === undefined, rewinds: true, cause: "aborted" };
+    await this.#membersOf(transaction).acknowledgeIn(open ?? [target], pending);
+  }
+
+  #membersOf({ membersClass }: CoordinatedTransaction): TransactionMembers {
+    this.#members ??= new (membersClass as typeof TransactionMembers)(this.#loans, this.failures);
+    return this.#members;
+  }
+
+  /** Records that the application acknowledges a delivery in a transaction. Returns the error if that is too late. */
+  #decideIn(target: AckPlace): PulsarError | undefined {
+    const { topic, isMigrated, delivered, redelivery } = this.partition;
+    if (this.#loans.isOfOldCluster(target)) return isMigrated ? migratedError(topic) : switchedError();
+    if (this.#loans.mayHaveMoved(target)) {
+      if (this.#loans.find(target)?.attempt === undefined) this.#loans.settle(target);
+      return takenBackError(topic);
+    }
+    this.failures.onDecided(delivered.complete(target));
+    redelivery.followsAborts = true;
+    return undefined;
+  }
+
+  /** Fails the current attempt of a message, once. `delayMsMax` shortens the delay before the next one. */
+  negativeAcknowledge(given: AckPlace, delayMsMax?: number): void {
+    const target = this.#byId?.get(given) ?? given;
+    const loans = this.#loans;
+    const place = this.partition.delivered.complete(target);
+    const isMessage = target instanceof ReceivedMessage;
+    if (loans.isOfOldCluster(target)) return;
+    // After a seek, a retry would deliver a message from before the new position, or fail its new delivery.
+    if ((target.generation ?? this.#validFrom) < this.#validFrom) return;
+    this.failures.onDecided(place);
+    const hasFailed = (loans.table.get(place) ?? loans.history.get(place))?.failure !== undefined;
+    const isOpen = loans.table.isUnsettled(place) || loans.table.get(place)?.isInProgress === true;
+    if ((isMessage && hasEnded(target)) || (hasFailed && !isOpen)) {
+      this.failures.delayAborted(place);
+      return;
+    }
+    this.partition.observer.negativelyAcknowledged(place);
+    const loan = loans.find(target) ?? loans.open(isMessage ? target : place, "application");
+    if (isMessage) target.note ??= loan;
+    if (loan.stage === "transaction") loan.pending = { ...(loan.pending as Pending), cause: "negative" };
+    else if (loan.stage !== "forwarding" && !loan.awaitsDelay) {
+      this.failures.retry(this.failures.fail(loan, "negative", delayMsMax));
+    }
+  }
+
+  /** Requests all unacknowledged messages. The broker counts this as a failure of those that the application has. */
+  redeliverUnacknowledged(): void {
+    const loans = this.#loans;
+    const { table, isShared, comesAgain, failuresMax } = loans;
+    // A request for everything would also bring the messages in the receiver queue nearer to the dead-letter topic.
+    const isCounted = comesAgain && Number.isFinite(failuresMax);
+    if (isCounted) loans.openUnsettled();
+    const due = table.all().flatMap((loan) => {
+      if ((isShared || isCounted) && loan.stage === "application" && !loan.attempt)
+        return this.failures.fail(loan, "requested");
+      if (!loan.awaitsDelay || loan.failure === undefined || loan.failure.keeper !== undefined) return [];
+      loan.failure = { cause: "requested", dueMs: Number.NEGATIVE_INFINITY, keeper: undefined };
+      return [loan];
+    });
+    if (!comesAgain)
+      loans.releaseHeld(
+        (loan) => loan.generation === this.partition.generation && !this.failures.isExhausted(loan),
+        due,
+      );
+    if (!isCounted) this.partition.redelivery.all();
+    // A non-durable subscription may no longer have the failed messages of an earlier attachment.
+    if (isCounted || !comesAgain) this.failures.retry(due);
+  }
+
+  deadLetter(message: ReceivedMessage): Promise<void> {
+    const store = (cause: LetterCause): Promise<void> => this.#parts.letters.sendDead(message, cause);
+    return this.#forward(message, false, () => this.#storeLetter(message, store, false));
+  }
+
+  reconsumeLater(message: ReceivedMessage, options: Required<ReconsumeOptions>, cumulative: boolean): Promise<void> {
+    const store = (cause: LetterCause): Promise<void> => this.#parts.letters.sendRetry(message, cause, options);
+    return this.#forward(message, cumulative, () => this.#storeLetter(message, store, cumulative));
+  }
+
+  /**
+   * Stores a retry letter and acknowledges its message in one transaction. Otherwise, a lost acknowledgement would leave
+   * two messages, and each would get its result. Without a commit, the message fails as if there were no retry topic.
+   */
+  reconsumeAtomically(
+    loan: Loan,
+    message: ReceivedMessage,
+    options: Required<ReconsumeOptions>,
+    transactions: OwnTransactions,
+  ): Promise<void> {
+    return this.#forward(message, false, () => this.#storeAtomically(loan, message, options, transactions));
+  }
+
+  async #storeAtomically(
+    loan: Loan,
+    message: ReceivedMessage,
+    options: Required<ReconsumeOptions>,
+    transactions: OwnTransactions,
+  ): Promise<void> {
+    this.failures.forward(loan);
+    try {
+      await transactions.within(async (transaction) => {
+        this.manage(loan, transaction);
+        await this.#parts.letters.sendRetry(message, letterCauseOf(loan), options, transaction);
+        if (loan.stage !== "forwarding" || transaction.mayHaveDuplicates || this.mayHaveMoved(message)) return;
+        await this.acknowledgeIn(transaction, [message], "negative");
+        await transaction.commitNow();
+      });
+    } finally {
+      if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
+    }
+  }
+
+  /**
+   * Stores at most one letter for a delivery. A second letter would double the message in each attempt:
+   * 1. A call exceeds its time limit, and the workers store a retry letter.
+   * 2. The handler catches the abort of its signal, and calls `reconsumeLater`.
+   */
+  #forward(message: ReceivedMessage, cumulative: boolean, store: () => Promise<void>): Promise<void> {
+    const first = this.#forwarded.get(message);
+    if (first !== undefined) return cumulative ? first.then(() => this.acknowledgeCumulative(message)) : first;
+    const forwarded = store();
+    this.#forwarded.set(message, forwarded);
+    forwarded.catch(() => this.#forwarded.delete(message));
+    return forwarded;
+  }
+
+  /** Stores a message in another topic, and then acknowledges it. If it cannot be stored, fails it and rejects. */
+  async #storeLetter(
+    message: ReceivedMessage,
+    store: (cause: LetterCause) => Promise<void>,
+    cumulative: boolean,
+  ): Promise<void> {
+    if (this.#loans.isOfOldCluster(message)) return store({ reason: REASONS.negative, attempts: 1 });
+    const found = this.#loans.find(message);
+    // After a seek, or once its next attempt has begun, the message lives on without this delivery. A letter would double it.
+    if (message.entry.generation < this.#validFrom) return;
+    const { note } = message;
+    const isLeft =
+      note instanceof Loan && (note.place !== message || (note.stage === "released" && this.#loans.canRedeliver));
+    if (isLeft && !found?.awaitsDelay) return;
+    const loan = found ?? this.#loans.open(message, "application");
+    try {
+      this.failures.forward(loan);
+      await store(letterCauseOf(loan));
+    } catch (error) {
+      if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
+      throw error;
+    }
+    // A seek can overtake the letter:
+    // 1. The client begins to store the letter.
+    // 2. The application seeks back, and the broker delivers the message again.
+    // 3. The letter is stored. An acknowledgement would now remove the new delivery, which has not been processed.
+    if (loan.isOver && message.entry.generation < this.#validFrom) return;
+    await (cumulative ? this.acknowledgeCumulative(message) : this.#loans.acknowledge(message));
+  }
+
+  /** Returns whether a delivery goes to the receiver queue. Rejects duplicates, and holds a message that is not due. */
+  #admits(message: ReceivedMessage, delayMs: number, dateMs: number | undefined): boolean {
+    const loans = this.#loans;
+    if (loans.takenBack.size > 0) loans.takenBack.delete(placeKey(message));
+    if (loans.history.isAcknowledged(message)) {
+      this.partition.acknowledger.repeat(message);
+      return false;
+    }
+    const open = loans.table.get(message);
+    // The application gets a message again that it still has, unless a handler or an ack timeout is running.
+    if (open?.stage === "application" && !open.attempt && !loans.timers.has(open)) loans.leaveToApplication(open);
+    else if (open !== undefined) {
+      if (open.awaitsDelay && loans.isStale(open)) loans.timers.add(open, this.failures.remainingMs(open), open);
+      open.generation = message.entry.generation;
+      open.redeliveries = message.redeliveryCount;
+      if (open.isInProgress) open.message = message;
+      else if (open.message === undefined) {
+        open.link(message.again(message.redeliveryCount));
+        loans.charge(open);
+        this.watch.onWaiting(open);
+      }
+      return false;
+    }
+    const loan = loans.open(message, "queued");
+    // The processor that keeps a failed message applies the delay itself, because it may have to hold back the key.
+    const isEarly = loan.failure?.keeper === undefined && Math.max(delayMs, this.failures.remainingMs(loan)) > 0;
+    const isExhausted = this.failures.isExhausted(loan);
+    // A message without attempts left holds its key until its dead letter is stored. Otherwise:
+    // 1. The later messages of its key run while the client stores the letter.
+    // 2. The broker repeats the whole batch.
+    // 3. The message then follows those later ones.
+    const keeper = isExhausted ? loan.failure?.keeper : undefined;
+    if (keeper?.orderedByKey === true && !keeper.isStopped) loan.processor = keeper;
+    if (isEarly || isExhausted) this.#resumeDelay(loan, loan.processor === undefined ? "early" : "waiting", delayMs);
+    else if (dateMs !== undefined && loan.failure === undefined) {
+      this.#delayed.hold(loan, dateMs);
+      this.watch.onWaiting(loan);
+    }
+    return loan.stage === "queued";
+  }
+
+  /** Lets a delivery wait for the rest of its message's delay. */
+  #resumeDelay(loan: Loan, stage: "waiting" | "early", delayMsMin = 0): void {
+    const message = loan.message as ReceivedMessage;
+    loan.link(message.again(message.redeliveryCount));
+    this.failures.wait(loan, stage, Math.max(delayMsMin, this.failures.remainingMs(loan)));
+  }
+
+  /** Returns the loan of a message in the receiver queue, and opens it if necessary. */
+  #loanOf(message: ReceivedMessage): Loan {
+    return (message.note as Loan | undefined) ?? this.#loans.open(message, "queued");
+  }
+
+  get #isHolding(): boolean {
+    return this.#holdsBack && this.#processor?.isHolding === true;
+  }
+
+  #onPassing(message: ReceivedMessage): void {
+    if (!this.#hasPassed(message)) this.#passedUpTo = placeOf(message);
+  }
+
+  #hasPassed(place: AckPlace): boolean {
+    return this.#passedUpTo !== undefined && comparePlaces(place, this.#passedUpTo) <= 0;
+  }
+
+  /**
+   * Returns the messages to acknowledge in place of a cumulative acknowledgement, if that could include chunks or messages that
+   * the application has yet to get or to finish. A drain or a lost connection releases held messages, so their loans prove nothing.
+   */
+  #coveredOneByOne(place: AckPlace): AckPlace[] | undefined {
+    const { table, timers, scheduled } = this.#loans;
+    const isBefore = (one: AckPlace): boolean => comparePlaces(one, place) < 0;
+    // A stored id can be ahead of the receiver queue. Only a delay must keep such messages out, unless keys are held back.
+    const isPlain = ({ entry, note }: ReceivedMessage): boolean =>
+      entry.metadata.deliverAtTime === undefined && (note as Loan | undefined)?.failure === undefined;
+    const open = (): AckPlace[] => [
+      ...table.unsettledPlaces(),
+      ...(this.#delayed.hasHeld && !this.#holdsBack ? [...this.queued()].filter(isPlain) : []),
+    ];
+    if (this.#isHolding || this.#hasPassed(place)) {
+      const own = table.get(place)?.attempt;
+      // A cumulative acknowledgement must leave out the messages of other calls:
+      // 1. One call processes message 1, and another one message 2, which has a different key.
+      // 2. The second call ends first, and acknowledges cumulatively.
+      // 3. The first call fails. Its message must still be unacknowledged, to come before the later ones of its key.
+      const isRunning = ({ attempt, stage, processor }: Loan): boolean =>
+        stage === "forwarding" || (attempt !== undefined && !(own && processor?.sharesCall?.(own, attempt)));
+      const isCovered = (loan: Loan | undefined): boolean =>
+        loan === undefined || !(isRunning(loan) || this.#delayed.hasOvertaken(place, loan));
+      return [...open().filter((one) => isBefore(one) && isCovered(table.get(one))), place];
+    }
+    const hasEarly =
+      timers.size + scheduled.size > 0 && table.all().some((loan) => loan.stage === "early" && isBefore(loan.place));
+    if (!hasEarly && !this.partition.acknowledger.splitsMessage(place)) return undefined;
+    const failed = table.all().flatMap((loan) => (loan.stage === "waiting" ? [loan.place] : []));
+    return [...[...open(), ...failed].filter(isBefore), place];
+  }
+}
+
+/** Begins the transactions that a consumer needs itself. */
+export interface OwnTransactions {
+  /** Calls `work` with a new transaction, and aborts it if `work` leaves it open. */
+  within(work: (transaction: CoordinatedTransaction) => Promise<void>): Promise<void>;
+}
+
+function letterCauseOf(loan: Loan): LetterCause {
+  return { reason: loan.detail?.reason ?? REASONS.negative, attempts: loan.failures + 1 };
+}
+
+/** Returns whether the attempt of a delivery has already succeeded or failed. */
+function hasEnded(message: ReceivedMessage): boolean {
+  return message.note instanceof Loan && (message.note.isOver || message.note.place !== message);
+}
