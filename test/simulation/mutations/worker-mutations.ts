@@ -156,8 +156,8 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("commit after a takeover", "a former Failover worker commits a message that the active one has too", [
     STATES,
-    "this.#loans.onTakenBack();",
-    'if (what !== "activeRole") this.#loans.onTakenBack();',
+    "    this.standings.onTakenBack();",
+    'if (what !== "activeRole") this.standings.onTakenBack();',
   ]),
   {
     ...defect("acknowledge after lost acknowledgements", "the broker repeats only the older message of a key", [

@@ -18,7 +18,8 @@ import type { Loan } from "../loans/loan.ts";
 import type { FailureStreak } from "../outages/failure-streak.ts";
 import type { OutageGate } from "../outages/outage-gate.ts";
 import { reportedOutage } from "../outages/outage-report.ts";
-import { type MessageStates, type OwnTransactions, statesOf } from "../settling/message-states.ts";
+import type { OwnTransactions } from "../settling/forwarding.ts";
+import { type MessageStates, statesOf } from "../settling/message-states.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "../way-in.ts";
 
 /** The workers of an attempt. */
@@ -178,8 +179,7 @@ export class LoanAttempt implements Attempt {
   }
 
   succeed(): Promise<void> | undefined {
-    // A call that outlasts its ack timeout can still acknowledge its message.
-    const isOpen = this.canSucceed || this.#states.failures.overdue.has(this);
+    const isOpen = this.canSucceed || this.#states.standings.verdictOn("late", this.message) === "succeed";
     return isOpen && this.#settler?.isSettled !== true ? this.#acknowledge() : undefined;
   }
 
@@ -325,7 +325,7 @@ export class LoanAttempt implements Attempt {
         if (this.#settler !== undefined) return void this.#settler.negativeAcknowledge();
         return void states.negativeAcknowledge(message, next.delayMsMax);
       case "deadLetter":
-        return this.#stored("dead-letter", () => states.deadLetter(message));
+        return this.#stored("dead-letter", () => states.forwarding.deadLetter(message));
       case "reconsumeLater":
         return this.#stored("retry", () => this.#reconsume(resolveReconsume(next.reconsume)));
     }
@@ -336,8 +336,8 @@ export class LoanAttempt implements Attempt {
     const { transactions } = this.#owner;
     // A dead letter needs no transaction, because it gets no result.
     return transactions !== undefined && hasRetriesLeft(message)
-      ? this.#states.reconsumeAtomically(this.#loan, message, options, transactions)
-      : this.#states.reconsumeLater(message, options, false);
+      ? this.#states.forwarding.reconsumeAtomically(this.#loan, message, options, transactions)
+      : this.#states.forwarding.reconsumeLater(message, options, false);
   }
 
   #state(): FailedAttempt["state"] {

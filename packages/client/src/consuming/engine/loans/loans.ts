@@ -17,6 +17,7 @@ import { ClaimedLoans } from "./claimed-loans.ts";
 import { DeliveryHistory } from "./delivery-history.ts";
 import { Loan, type Stage, TRANSITIONS } from "./loan.ts";
 import { LoanTable } from "./loan-table.ts";
+import { Standings } from "./standings.ts";
 
 /** The approximate memory of a waiting message besides its payload, in bytes. */
 const LOAN_BYTES = 1024;
@@ -66,11 +67,7 @@ export class Loans {
   readonly failuresMax: number;
   /** The memory of the messages that wait outside the receiver queue. */
   heldBytes = 0;
-  /** The first generation since the broker has last taken all messages back, so that another consumer could get them. */
-  lentFrom = 0;
-  /** The messages that the application had at that time, and that have not come again. A stored id has no generation. */
-  readonly takenBack: Set<string> = new Set();
-  readonly #firstLife: number;
+  readonly standings: Standings;
 
   /** `onDue` is called with the messages whose timers have expired. */
   constructor(queue: PartitionQueue, parts: MessageParts, onDue: (due: readonly Loan[]) => void) {
@@ -79,7 +76,7 @@ export class Loans {
     this.queue = queue;
     this.partition = partition;
     this.parts = parts;
-    this.#firstLife = partition.life;
+    this.standings = new Standings(this);
     this.table = new LoanTable(redelivery.isPossible);
     const { clock } = parts.context.runtime;
     this.timers = new DelayQueue(clock, onDue);
@@ -177,28 +174,6 @@ export class Loans {
     this.partition.memory.change(change);
   }
 
-  /** Returns whether the broker has taken back a delivery, or the latest one of a loan. */
-  isStale({ generation }: { readonly generation: number | undefined }): boolean {
-    return generation === undefined || (this.comesAgain && generation !== this.partition.generation);
-  }
-
-  /** Records that the broker has taken all messages back. */
-  onTakenBack(): void {
-    this.lentFrom = this.partition.generation;
-    this.takenBack.clear();
-    for (const place of this.table.unsettledPlaces()) this.takenBack.add(placeKey(place));
-  }
-
-  /** Returns whether the broker has taken a delivery back, so that another consumer can have its message. */
-  mayHaveMoved(target: AckPlace): boolean {
-    if (!this.comesAgain) return false;
-    const { generation } = target;
-    if (generation === undefined ? this.takenBack.has(placeKey(target)) : generation < this.lentFrom) return true;
-    // A Shared or Key_Shared broker also takes single entries back, until it delivers them to this consumer again.
-    const loan = this.isShared ? (this.find(target) ?? (target as Partial<ReceivedMessage>).note) : undefined;
-    return loan instanceof Loan && loan.generation === undefined;
-  }
-
   /** Ends the loan of a message that the application settles later. An ack timeout still ends the wait for that. */
   leaveToApplication(loan: Loan): void {
     const timeoutMs = this.timers.has(loan) ? ackTimeoutMsOf(this.partition.options, loan.failures) : undefined;
@@ -244,7 +219,7 @@ export class Loans {
       if (loan.isWithApplication) this.settle(loan.place);
       loan.attempt = undefined;
       if (stage === "claimed") inbox.queue.unclaim(message as ReceivedMessage);
-      if (message === undefined || this.isDraining || this.isStale(loan)) {
+      if (message === undefined || this.isDraining || !this.standings.isCurrent(loan)) {
         if (this.isDraining) this.#releaseSuccessors(loan);
         this.enter(loan, "released");
         continue;
@@ -278,8 +253,8 @@ export class Loans {
 
   acknowledged(place: AckPlace, loan: Loan | undefined): void {
     const mayComeAgain = loan
-      ? loan.failure !== undefined || loan.redeliveries > 0 || this.isStale(loan)
-      : this.history.take(place) !== undefined || (place instanceof ReceivedMessage && this.isStale(place.entry));
+      ? loan.failure !== undefined || loan.redeliveries > 0 || !this.standings.isCurrent(loan)
+      : this.history.take(place) !== undefined || this.standings.is("repeated", place);
     if (mayComeAgain || this.partition.redelivery.followsAborts) this.history.onAcknowledged(place);
     if (loan !== undefined) {
       this.unqueue(loan);
@@ -317,20 +292,6 @@ export class Loans {
   settle(place: AckPlace): void {
     this.table.settle(place);
     this.parts.onSettled();
-  }
-
-  /**
-   * Returns whether a message was delivered before a migration or a failover, so that its id may belong to another message
-   * now. A stored id does not name its cluster. After such a change, it counts only while the application has its message.
-   */
-  isOfOldCluster(target: AckPlace): boolean {
-    const { life, options } = this.partition;
-    if (life === 0) return false;
-    if (target.life !== undefined) return target.life !== life;
-    if (life === this.#firstLife || !options.durable) return false;
-    return (
-      !this.table.isUnsettled(target) && (this.table.get(target) ?? this.history.get(target))?.failure === undefined
-    );
   }
 
   *queued(): Generator<ReceivedMessage> {

@@ -62,7 +62,7 @@ export class ConsumerAcknowledger {
       );
     }
     const resolved = resolveReconsume(options);
-    await statesOf(message, "reconsumeLater").reconsumeLater(message, resolved, cumulative);
+    await statesOf(message, "reconsumeLater").forwarding.reconsumeLater(message, resolved, cumulative);
   }
 
   negativeAcknowledge(target: Target): void {

@@ -1,5 +1,5 @@
 import { negativeAckDelayMs } from "../../options/redelivery-backoff.ts";
-import { type AckPlace, compareEntries, comparePlaces, entryKey, placeOf } from "../../partition/entries/places.ts";
+import { type AckPlace, compareEntries, entryKey, placeOf } from "../../partition/entries/places.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { retriesOf } from "../../subscription/letters/letter.ts";
 import { type Reason, reasonFor, saysWhy } from "../../subscription/letters/letter-reason.ts";
@@ -29,8 +29,6 @@ export const REASONS: Readonly<Record<FailureCause, Reason>> = {
 
 /** Counts the failed attempts of one partition's messages, and decides where each message goes after its delay. */
 export class FailedMessages {
-  /** The attempts that still run after their ack timeout, and whose success can still acknowledge the message. */
-  readonly overdue: Map<object, AckPlace> = new Map();
   readonly #loans: Loans;
   readonly #watch: SubscriptionWatch;
 
@@ -64,7 +62,7 @@ export class FailedMessages {
     // The handler can have changed the value, and can still try to settle it.
     loan.message = message?.again(message.redeliveryCount);
     const isLeaving = loans.isDraining || processor?.isStopped !== false;
-    if (requeues || loan.message === undefined || loans.isStale(loan) || isLeaving) loans.requeue([loan]);
+    if (requeues || loan.message === undefined || !loans.standings.isCurrent(loan) || isLeaving) loans.requeue([loan]);
     else this.#keep(loan);
     this.#watch.onWaiting(loan);
   }
@@ -84,7 +82,7 @@ export class FailedMessages {
     loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, delayMs, detail };
     loan.detail = undefined;
     if (cause === "timeout" && loan.attempt !== undefined) {
-      this.overdue.set(loan.attempt, place);
+      loans.standings.timedOut.set(loan.attempt, place);
       loan.attempt = undefined;
     }
     loans.unqueue(loan);
@@ -95,7 +93,9 @@ export class FailedMessages {
     // 3. The transaction aborts. Those later messages have to wait until this one has been processed again.
     const holdsKey = loan.pending !== undefined && loan.isOrdered;
     const isLost =
-      (loans.isStale(loan) && !holdsKey) || this.#watch.isRemoved(place) || (!keeper && !loans.canRedeliver);
+      (!loans.standings.isCurrent(loan) && !holdsKey) ||
+      this.#watch.isRemoved(place) ||
+      (!keeper && !loans.canRedeliver);
     if (isLost && !loans.rewinding.has(loan)) {
       loans.enter(loan, "released");
       return [];
@@ -111,11 +111,6 @@ export class FailedMessages {
   /** Records a failed attempt whose message is about to be acknowledged. */
   onDropped(loan: Loan): void {
     this.#loans.endAttempt(loan, "negative");
-  }
-
-  /** Records that the application has settled a message itself. The return of an overdue attempt is then no success. */
-  onDecided(place: AckPlace): void {
-    for (const [attempt, own] of this.overdue) if (comparePlaces(own, place) === 0) this.overdue.delete(attempt);
   }
 
   /** Applies the delay of a negative acknowledgement to an attempt that an abort has already failed. */
@@ -175,7 +170,7 @@ export class FailedMessages {
     const missing: Loan[] = [];
     for (const loan of due) {
       if (!loan.awaitsDelay) continue;
-      if (loans.isStale(loan) && !loans.rewinding.has(loan)) this.#awaitBroker(loan);
+      if (!loans.standings.isCurrent(loan) && !loans.rewinding.has(loan)) this.#awaitBroker(loan);
       else if (this.isExhausted(loan)) void this.#deadLetter(loan);
       else if (loans.rewinding.has(loan)) loans.enter(loan, "released");
       else if (!loans.isDraining) (loan.message === undefined ? missing : local).push(loan);
@@ -201,7 +196,7 @@ export class FailedMessages {
   /** Marks a message that is about to be stored in another topic. */
   forward(loan: Loan): void {
     this.#loans.endAttempt(loan, "negative");
-    this.onDecided(loan.place);
+    this.#loans.standings.onDecided(loan.place);
     this.#loans.unqueue(loan);
     this.#loans.unsettle(loan.place);
     if (loan.stage !== "forwarding") this.#loans.enter(loan, "forwarding");
@@ -257,7 +252,7 @@ export class FailedMessages {
       loans.partition.observer.deadLetterFailed(message, error);
       if (loan.stage !== "forwarding") return;
       loans.settle(message);
-      if (loans.isStale(loan)) return loans.enter(loan, "released");
+      if (!loans.standings.isCurrent(loan)) return loans.enter(loan, "released");
       this.wait(
         loan,
         "waiting",

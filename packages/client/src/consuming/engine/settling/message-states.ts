@@ -2,20 +2,20 @@ import type { UnsettledMessage } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../coordinators/coordinated-transaction.ts";
 import { migratedError, takenBackError } from "../../../coordinators/transaction-checks.ts";
 import { type PulsarError, switchedError } from "../../../errors/errors.ts";
-import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
-import { type AckPlace, compareEntries, comparePlaces, placeKey, placeOf } from "../../partition/entries/places.ts";
+import { type AckPlace, compareEntries, comparePlaces, placeOf } from "../../partition/entries/places.ts";
 import { type MessageOwner, type MessageSink, ReceivedMessage } from "../../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
 import type { ConsumerHooks } from "../../subscription/consumer-hooks.ts";
 import { remainingDelayMs } from "../../subscription/letters/letter.ts";
-import type { LetterCause } from "../../subscription/letters/letter-reason.ts";
 import { isOfStartedBatch, type PartitionQueue } from "../../subscription/partition-queue.ts";
 import { DeliveryHistory } from "../loans/delivery-history.ts";
-import { type FailureCause, Loan, type Pending, type Processor } from "../loans/loan.ts";
+import type { FailureCause, Loan, Pending, Processor } from "../loans/loan.ts";
 import { Loans, type MessageParts } from "../loans/loans.ts";
+import type { Standings } from "../loans/standings.ts";
 import type { Engine, Reservation } from "../way-in.ts";
 import { DelayedMessages } from "./delayed-messages.ts";
-import { FailedMessages, REASONS } from "./failed-messages.ts";
+import { FailedMessages } from "./failed-messages.ts";
+import { Forwarding } from "./forwarding.ts";
 import { OldCalls } from "./old-calls.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
 import type { TransactionMembers } from "./transaction-members.ts";
@@ -47,6 +47,8 @@ export class MessageStates implements MessageSink {
   readonly hooks: ConsumerHooks;
   readonly watch: SubscriptionWatch;
   readonly failures: FailedMessages;
+  readonly standings: Standings;
+  readonly forwarding: Forwarding;
   readonly #parts: MessageParts;
   readonly #loans: Loans;
   #members: TransactionMembers | undefined;
@@ -54,10 +56,6 @@ export class MessageStates implements MessageSink {
   readonly #delayed: DelayedMessages;
   /** The unacknowledged messages of a non-durable subscription by their ids, because a retry needs the payload. */
   readonly #byId: WeakMap<AckPlace, ReceivedMessage> | undefined;
-  /** The deliveries whose letters are stored or on their way. */
-  readonly #forwarded = new WeakMap<ReceivedMessage, Promise<void>>();
-  /** The first generation since the latest seek or migration. */
-  #validFrom = 0;
   /** The processor of the latest attempt. */
   #processor: Processor | undefined;
   /** Whether a processor has kept the order of a key. */
@@ -73,9 +71,11 @@ export class MessageStates implements MessageSink {
     this.hooks = parts.hooks;
     this.#parts = parts;
     this.#loans = new Loans(queue, parts, (due) => this.failures.onDue(due));
+    this.standings = this.#loans.standings;
     this.#byId = this.#loans.canRedeliver && !this.#loans.comesAgain ? new WeakMap() : undefined;
     this.watch = new SubscriptionWatch(this.#loans);
     this.failures = new FailedMessages(this.#loans, this.watch);
+    this.forwarding = new Forwarding(this.#loans, this);
     this.#oldCalls = new OldCalls(this.#loans);
     this.#delayed = new DelayedMessages(this.#loans);
   }
@@ -151,7 +151,7 @@ export class MessageStates implements MessageSink {
 
   onRedelivering(): void {
     const loans = this.#loans;
-    if (loans.isShared) loans.onTakenBack();
+    if (loans.isShared) this.standings.onTakenBack();
     this.watch.reset();
     this.#oldCalls.onRedelivering();
     loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
@@ -168,7 +168,7 @@ export class MessageStates implements MessageSink {
     history.forgetAcknowledged();
     if (!comesAgain) return;
     partition.skipped(partition.dropReceived());
-    this.#loans.onTakenBack();
+    this.standings.onTakenBack();
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
     const isOrdered = this.#holdsBack && this.#processor?.orderedByKey === true;
     if (!isWorking || !isOrdered) return;
@@ -178,7 +178,7 @@ export class MessageStates implements MessageSink {
 
   onMoved(): void {
     const loans = this.#loans;
-    this.#validFrom = this.partition.generation;
+    this.standings.onMoved();
     loans.table.settleUpTo();
     for (const loan of loans.table.all()) if (!loan.isOver) loans.enter(loan, "released");
     // `#passedUpTo` has to outlive the move if a message was delayed:
@@ -188,9 +188,7 @@ export class MessageStates implements MessageSink {
     if (!this.#delayed.hasHeld) this.#passedUpTo = undefined;
     this.#oldCalls.onMoved();
     this.#delayed.onMoved();
-    loans.takenBack.clear();
     loans.history = new DeliveryHistory();
-    this.failures.overdue.clear();
     this.#parts.onSettled();
   }
 
@@ -285,9 +283,10 @@ export class MessageStates implements MessageSink {
 
   /** Returns whether an operator can start to process a received message. Otherwise, leaves the message to the broker. */
   mayStart(message: ReceivedMessage): boolean {
-    if (message.entry.generation < this.#validFrom) return false;
+    const verdict = this.standings.verdictOn("start", message);
+    if (verdict === "ignore") return false;
     const isWanted = !this.#loans.isDraining || (message.batchSize > 1 && this.partition.repeatsBatches);
-    if (isWanted && !this.#loans.isStale(message.entry)) return true;
+    if (isWanted && verdict === "start") return true;
     const loan = this.#loans.find(message);
     if (loan === undefined && this.#loans.table.isUnsettled(message))
       this.partition.observer.ended(message, "returned");
@@ -297,13 +296,13 @@ export class MessageStates implements MessageSink {
 
   /** See `Engine`. */
   awaitsSettling(message: ReceivedMessage): boolean {
-    const loans = this.#loans;
-    return !loans.timesOut && !loans.isStale(message.entry) && loans.table.isUnsettled(message);
+    const { timesOut, table } = this.#loans;
+    return !timesOut && table.isUnsettled(message) && this.standings.verdictOn("start", message) === "start";
   }
 
-  /** See `Loans`. */
-  mayHaveMoved(message: ReceivedMessage): boolean {
-    return this.#loans.mayHaveMoved(message);
+  /** Returns whether a transaction may still acknowledge a delivery. */
+  mayTransact(message: ReceivedMessage): boolean {
+    return this.standings.verdictOn("transact", message) === "join";
   }
 
   /** Lets a claimed or reserved message wait behind a failed or slow one, without taking the place of other keys' messages. */
@@ -340,14 +339,14 @@ export class MessageStates implements MessageSink {
   finish(loan: Loan, attempt: object): void {
     this.#parts.changes.notify();
     if (loan.attempt !== attempt) {
-      this.failures.overdue.delete(attempt);
+      this.standings.timedOut.delete(attempt);
       return;
     }
     const loans = this.#loans;
     loan.attempt = undefined;
     if (loan.stage === "aborted") this.failures.retry(this.failures.fail(loan, (loan.pending as Pending).cause));
     else if (loan.stage === "application" && !loans.timers.has(loan)) {
-      if (loans.isStale(loan)) loans.leaveToApplication(loan);
+      if (!this.standings.isCurrent(loan)) loans.leaveToApplication(loan);
       else if (loan.isRepeated) this.failures.offer([loan]);
       else if (loan.failures === 0) loans.leaveToApplication(loan);
     }
@@ -357,7 +356,9 @@ export class MessageStates implements MessageSink {
   /** Returns unprocessed messages to the receiver queue. Skips those that the broker delivers again anyway. */
   putBack(messages: readonly ReceivedMessage[]): void {
     const loans = this.#loans;
-    const open = messages.filter((message) => (message.note ? !hasEnded(message) : this.mayStart(message)));
+    const open = messages.filter((message) =>
+      message.note ? this.standings.verdictOn("giveBack", message) === "requeue" : this.mayStart(message),
+    );
     const found = new Set(open.map((message) => loans.find(message) ?? loans.open(message, "application")));
     const isHeld = (loan: Loan): boolean => loan.isWithApplication || loan.awaitsWorker || loan.stage === "waiting";
     loans.requeue([...found].filter((loan) => isHeld(loan) && loan.message && !loans.rewinding.has(loan)));
@@ -401,22 +402,22 @@ export class MessageStates implements MessageSink {
   }
 
   acknowledge(target: AckPlace): Promise<void> {
-    const loans = this.#loans;
-    if (loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
+    const withheld = this.#withhold(target);
+    if (withheld !== undefined) return withheld;
     this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
-    return this.#withhold(target) ?? loans.acknowledge(target);
+    return this.#loans.acknowledge(target);
   }
 
-  /** Returns the result of an acknowledgement that must not be sent, or else `undefined`. See `OldCalls`. */
+  /** Returns the result of an acknowledgement that must not be sent, or else `undefined`. */
   #withhold(target: AckPlace): Promise<void> | undefined {
     const loans = this.#loans;
-    const running = target instanceof ReceivedMessage ? undefined : loans.table.get(target);
-    const delivery = running?.isInProgress ? running.place : target;
-    if (!(delivery instanceof ReceivedMessage)) return undefined;
-    const verdict = this.#oldCalls.onAcknowledged(delivery);
-    if (verdict === undefined) return undefined;
-    if (verdict === "waits") {
+    const verdict = this.standings.verdictOn("ack", target);
+    if (verdict === "send") return undefined;
+    if (verdict === "discard") return this.partition.dropOldAcknowledgement();
+    const delivery = this.standings.deliveryOf(target) as ReceivedMessage;
+    if (verdict === "defer") {
       // The history acknowledges the next delivery of the message without a call.
+      this.#oldCalls.onDeferred(delivery);
       this.partition.observer.acknowledged(delivery, false);
       loans.acknowledged(delivery, loans.find(delivery));
     } else {
@@ -428,11 +429,10 @@ export class MessageStates implements MessageSink {
   }
 
   acknowledgeCumulative(target: AckPlace): Promise<void> {
-    if (this.#loans.isOfOldCluster(target)) return this.partition.dropOldAcknowledgement();
-    const { acknowledger, delivered, options } = this.partition;
-    if (options.isReader) return this.partition.acknowledgeRead(target);
     const withheld = this.#withhold(target);
     if (withheld !== undefined) return withheld;
+    const { acknowledger, delivered, options } = this.partition;
+    if (options.isReader) return this.partition.acknowledgeRead(target);
     const place = delivered.complete(target);
     const covered = this.#coveredOneByOne(place);
     if (covered !== undefined) return Promise.all(covered.map((one) => this.acknowledge(one))).then(() => undefined);
@@ -478,12 +478,13 @@ export class MessageStates implements MessageSink {
   /** Records that the application acknowledges a delivery in a transaction. Returns the error if that is too late. */
   #decideIn(target: AckPlace): PulsarError | undefined {
     const { topic, isMigrated, delivered, redelivery } = this.partition;
-    if (this.#loans.isOfOldCluster(target)) return isMigrated ? migratedError(topic) : switchedError();
-    if (this.#loans.mayHaveMoved(target)) {
+    const verdict = this.standings.verdictOn("transact", target);
+    if (verdict === "switched") return isMigrated ? migratedError(topic) : switchedError();
+    if (verdict === "conflict") {
       if (this.#loans.find(target)?.attempt === undefined) this.#loans.settle(target);
       return takenBackError(topic);
     }
-    this.failures.onDecided(delivered.complete(target));
+    this.standings.onDecided(delivered.complete(target));
     redelivery.followsAborts = true;
     return undefined;
   }
@@ -494,16 +495,10 @@ export class MessageStates implements MessageSink {
     const loans = this.#loans;
     const place = this.partition.delivered.complete(target);
     const isMessage = target instanceof ReceivedMessage;
-    if (loans.isOfOldCluster(target)) return;
-    // After a seek, a retry would deliver a message from before the new position, or fail its new delivery.
-    if ((target.generation ?? this.#validFrom) < this.#validFrom) return;
-    this.failures.onDecided(place);
-    const hasFailed = (loans.table.get(place) ?? loans.history.get(place))?.failure !== undefined;
-    const isOpen = loans.table.isUnsettled(place) || loans.table.get(place)?.isInProgress === true;
-    if ((isMessage && hasEnded(target)) || (hasFailed && !isOpen)) {
-      this.failures.delayAborted(place);
-      return;
-    }
+    const verdict = this.standings.verdictOn("fail", target);
+    if (verdict === "ignore") return;
+    this.standings.onDecided(place);
+    if (verdict === "delay") return void this.failures.delayAborted(place);
     this.partition.observer.negativelyAcknowledged(place);
     const loan = loans.find(target) ?? loans.open(isMessage ? target : place, "application");
     if (isMessage) target.note ??= loan;
@@ -537,97 +532,10 @@ export class MessageStates implements MessageSink {
     if (isCounted || !comesAgain) this.failures.retry(due);
   }
 
-  deadLetter(message: ReceivedMessage): Promise<void> {
-    const store = (cause: LetterCause): Promise<void> => this.#parts.letters.sendDead(message, cause);
-    return this.#forward(message, false, () => this.#storeLetter(message, store, false));
-  }
-
-  reconsumeLater(message: ReceivedMessage, options: Required<ReconsumeOptions>, cumulative: boolean): Promise<void> {
-    const store = (cause: LetterCause): Promise<void> => this.#parts.letters.sendRetry(message, cause, options);
-    return this.#forward(message, cumulative, () => this.#storeLetter(message, store, cumulative));
-  }
-
-  /**
-   * Stores a retry letter and acknowledges its message in one transaction. Otherwise, a lost acknowledgement would leave
-   * two messages, and each would get its result. Without a commit, the message fails as if there were no retry topic.
-   */
-  reconsumeAtomically(
-    loan: Loan,
-    message: ReceivedMessage,
-    options: Required<ReconsumeOptions>,
-    transactions: OwnTransactions,
-  ): Promise<void> {
-    return this.#forward(message, false, () => this.#storeAtomically(loan, message, options, transactions));
-  }
-
-  async #storeAtomically(
-    loan: Loan,
-    message: ReceivedMessage,
-    options: Required<ReconsumeOptions>,
-    transactions: OwnTransactions,
-  ): Promise<void> {
-    this.failures.forward(loan);
-    try {
-      await transactions.within(async (transaction) => {
-        this.manage(loan, transaction);
-        await this.#parts.letters.sendRetry(message, letterCauseOf(loan), options, transaction);
-        if (loan.stage !== "forwarding" || transaction.mayHaveDuplicates || this.mayHaveMoved(message)) return;
-        await this.acknowledgeIn(transaction, [message], "negative");
-        await transaction.commitNow();
-      });
-    } finally {
-      if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
-    }
-  }
-
-  /**
-   * Stores at most one letter for a delivery. A second letter would double the message in each attempt:
-   * 1. A call exceeds its time limit, and the workers store a retry letter.
-   * 2. The handler catches the abort of its signal, and calls `reconsumeLater`.
-   */
-  #forward(message: ReceivedMessage, cumulative: boolean, store: () => Promise<void>): Promise<void> {
-    const first = this.#forwarded.get(message);
-    if (first !== undefined) return cumulative ? first.then(() => this.acknowledgeCumulative(message)) : first;
-    const forwarded = store();
-    this.#forwarded.set(message, forwarded);
-    forwarded.catch(() => this.#forwarded.delete(message));
-    return forwarded;
-  }
-
-  /** Stores a message in another topic, and then acknowledges it. If it cannot be stored, fails it and rejects. */
-  async #storeLetter(
-    message: ReceivedMessage,
-    store: (cause: LetterCause) => Promise<void>,
-    cumulative: boolean,
-  ): Promise<void> {
-    if (this.#loans.isOfOldCluster(message)) return store({ reason: REASONS.negative, attempts: 1 });
-    const found = this.#loans.find(message);
-    // After a seek, or once its next attempt has begun, the message lives on without this delivery. A letter would double it.
-    if (message.entry.generation < this.#validFrom) return;
-    const { note } = message;
-    const isLeft =
-      note instanceof Loan && (note.place !== message || (note.stage === "released" && this.#loans.canRedeliver));
-    if (isLeft && !found?.awaitsDelay) return;
-    const loan = found ?? this.#loans.open(message, "application");
-    try {
-      this.failures.forward(loan);
-      await store(letterCauseOf(loan));
-    } catch (error) {
-      if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
-      throw error;
-    }
-    // A seek can overtake the letter:
-    // 1. The client begins to store the letter.
-    // 2. The application seeks back, and the broker delivers the message again.
-    // 3. The letter is stored. An acknowledgement would now remove the new delivery, which has not been processed.
-    if (loan.isOver && message.entry.generation < this.#validFrom) return;
-    await (cumulative ? this.acknowledgeCumulative(message) : this.#loans.acknowledge(message));
-  }
-
   /** Returns whether a delivery goes to the receiver queue. Rejects duplicates, and holds a message that is not due. */
   #admits(message: ReceivedMessage, delayMs: number, dateMs: number | undefined): boolean {
     const loans = this.#loans;
-    if (loans.takenBack.size > 0) loans.takenBack.delete(placeKey(message));
+    this.standings.onDeliveredAgain(message);
     if (loans.history.isAcknowledged(message)) {
       this.partition.acknowledger.repeat(message);
       return false;
@@ -636,7 +544,8 @@ export class MessageStates implements MessageSink {
     // The application gets a message again that it still has, unless a handler or an ack timeout is running.
     if (open?.stage === "application" && !open.attempt && !loans.timers.has(open)) loans.leaveToApplication(open);
     else if (open !== undefined) {
-      if (open.awaitsDelay && loans.isStale(open)) loans.timers.add(open, this.failures.remainingMs(open), open);
+      if (open.awaitsDelay && !this.standings.isCurrent(open))
+        loans.timers.add(open, this.failures.remainingMs(open), open);
       open.generation = message.entry.generation;
       open.redeliveries = message.redeliveryCount;
       if (open.isInProgress) open.message = message;
@@ -721,19 +630,4 @@ export class MessageStates implements MessageSink {
     const failed = table.all().flatMap((loan) => (loan.stage === "waiting" ? [loan.place] : []));
     return [...[...open(), ...failed].filter(isBefore), place];
   }
-}
-
-/** Begins the transactions that a consumer needs itself. */
-export interface OwnTransactions {
-  /** Calls `work` with a new transaction, and aborts it if `work` leaves it open. */
-  within(work: (transaction: CoordinatedTransaction) => Promise<void>): Promise<void>;
-}
-
-function letterCauseOf(loan: Loan): LetterCause {
-  return { reason: loan.detail?.reason ?? REASONS.negative, attempts: loan.failures + 1 };
-}
-
-/** Returns whether the attempt of a delivery has already succeeded or failed. */
-function hasEnded(message: ReceivedMessage): boolean {
-  return message.note instanceof Loan && (message.note.isOver || message.note.place !== message);
 }

@@ -3,6 +3,7 @@ import { compareEntries, comparePlaces, entryKey } from "../../partition/entries
 import { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { laneKeyOf } from "../../subscription/letters/returned-letter.ts";
 import type { Loans } from "../loans/loans.ts";
+import type { Standings } from "../loans/standings.ts";
 
 /** Maximum number of deliveries to look through for the entries of unsent acknowledgements. Later ones are repeated. */
 const DELIVERIES_MAX = 10_000;
@@ -24,12 +25,7 @@ const REPEATS_MS = 2000;
  */
 export class OldCalls {
   readonly #loans: Loans;
-  /** The first generation whose messages can be acknowledged. */
-  #acknowledgesFrom = 0;
-  /** The messages that wait for the next delivery of their key, by key. */
-  readonly #undecided = new Map<string, ReceivedMessage[]>();
-  /** The messages whose keys have started again at an earlier one. */
-  readonly #rewound = new WeakSet<ReceivedMessage>();
+  readonly #standings: Standings;
   /** The entries whose acknowledgements were unsent, and the keys that other messages have started again since. */
   #unsent: { readonly entries: Set<string>; readonly keys: Set<string | undefined>; deliveries: number } | undefined;
   /** The last entry whose acknowledgement waits, until the broker has delivered that far again. */
@@ -39,6 +35,7 @@ export class OldCalls {
 
   constructor(loans: Loans) {
     this.#loans = loans;
+    this.#standings = loans.standings;
   }
 
   /** Whether the broker lacks the acknowledgement of a finished call, so that the next consumer would repeat it. */
@@ -63,7 +60,7 @@ export class OldCalls {
     const { partition, table } = this.#loans;
     const { acks } = partition;
     const unsent = acks.unsentEntries;
-    this.#undecided.clear();
+    this.#standings.undecided.clear();
     this.#unsent = undefined;
     if (acks.dropAfterLoss(isOrderly && unsent !== undefined) || unsent === undefined) {
       this.#dropAll();
@@ -71,50 +68,42 @@ export class OldCalls {
     }
     if (unsent.length > 0) {
       this.#unsent = { entries: new Set(unsent.map(entryKey)), keys: new Set(), deliveries: 0 };
-      for (const entry of unsent) this.#onWaiting(entry);
+      for (const entry of unsent) this.onDeferred(entry);
       acks.dropAfterLoss(false);
     }
     for (const { attempt, place } of table.all()) {
       if (attempt === undefined || !(place instanceof ReceivedMessage)) continue;
       const key = laneKeyOf(place);
       if (key === undefined) continue;
-      this.#undecided.getOrInsert(key, []).push(place);
+      this.#standings.undecided.getOrInsert(key, []).push(place);
     }
   }
 
   /** Called after a seek of this consumer, which needs no further proof of a rewind. */
   onMoved(): void {
-    for (const messages of this.#undecided.values()) this.#onRewound(messages);
-    this.#undecided.clear();
+    for (const messages of this.#standings.undecided.values()) this.#onRewound(messages);
+    this.#standings.undecided.clear();
     this.#unsent = this.#lastWaiting = undefined;
   }
 
   onDelivered(messages: readonly ReceivedMessage[]): void {
     if (this.#lastWaiting && compareEntries(messages[0] as ReceivedMessage, this.#lastWaiting) >= 0)
       this.#lastWaiting = undefined;
-    if (this.#undecided.size === 0 && this.#unsent === undefined) return;
+    if (this.#standings.undecided.size === 0 && this.#unsent === undefined) return;
     for (const message of messages) {
       if (this.#isFinished(message)) {
         this.#loans.history.onAcknowledged(message);
         continue;
       }
       const key = laneKeyOf(message) as string;
-      const waiting = this.#undecided.get(key);
-      this.#undecided.delete(key);
+      const waiting = this.#standings.undecided.get(key);
+      this.#standings.undecided.delete(key);
       if (waiting?.every((one) => comparePlaces(message, one) < 0) === true) this.#onRewound(waiting);
     }
   }
 
-  /** Decides what happens to the acknowledgement of a delivery. `undefined` means that it is sent. */
-  onAcknowledged(delivery: ReceivedMessage): "dropped" | "waits" | undefined {
-    if (delivery.generation >= this.#loans.lentFrom) return undefined;
-    if (delivery.generation < this.#acknowledgesFrom || this.#rewound.has(delivery)) return "dropped";
-    if (this.#undecided.get(laneKeyOf(delivery) as string)?.includes(delivery) !== true) return undefined;
-    this.#onWaiting(delivery);
-    return "waits";
-  }
-
-  #onWaiting({ ledgerId, entryId }: ChunkPlace): void {
+  /** Records an acknowledgement that waits for the next delivery of its message. */
+  onDeferred({ ledgerId, entryId }: ChunkPlace): void {
     const entry = { ledgerId, entryId };
     if (compareEntries(entry, this.#lastWaiting ?? entry) >= 0) this.#lastWaiting = entry;
   }
@@ -136,12 +125,12 @@ export class OldCalls {
 
   #dropAll(): void {
     this.#unsent = undefined;
-    this.#acknowledgesFrom = this.#loans.partition.generation;
+    this.#standings.before.outOfOrder = this.#loans.partition.generation;
   }
 
   #onRewound(messages: readonly ReceivedMessage[]): void {
     for (const message of messages) {
-      this.#rewound.add(message);
+      this.#standings.outOfOrder.add(message);
       this.#loans.history.forgetAcknowledgement(message);
     }
   }
