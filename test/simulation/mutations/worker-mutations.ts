@@ -111,7 +111,7 @@ export const WORKER_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("try ever more rarely", "work resumes minutes after an outage", [
     OUTAGE,
-    "Math.min(TURN_MS.max, nowMs - pause.sinceMs)",
+    "Math.min(TRIAL_MS.max, nowMs - pause.sinceMs)",
     "(nowMs - pause.sinceMs)",
   ]),
   defect("ignore retryAfterMs", "a paused consumer calls a service that has asked it to wait", [

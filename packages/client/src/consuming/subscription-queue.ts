@@ -16,7 +16,7 @@ export class SubscriptionQueue {
     this.#clock = clock;
   }
 
-  /** Opens a consumer in its turn. `open` has to call its argument once the consumer is closed. */
+  /** Opens a consumer after the earlier ones. `open` has to call its argument once the consumer is closed. */
   open(
     { type, subscription, topics, topicsPattern }: ResolvedConsumerOptions,
     open: (onClosed: () => void) => Promise<SubscriptionConsumer>,

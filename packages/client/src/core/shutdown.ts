@@ -28,7 +28,7 @@ export interface ShutdownParts {
  *
  * 1. Consumers start no new work. Sends, transactions and readers still work.
  * 2. The shutdown waits for the work. Each consumer closes when its own work has ended, and readers close last.
- * 3. When the deadline passes, the consumers take their messages back. The client aborts its open transactions.
+ * 3. When the deadline passes, the consumers cut their calls off. The client aborts its open transactions.
  * 4. The producers store what they have.
  * 5. The connections close. When the deadline expires, they are destroyed.
  *
@@ -81,7 +81,7 @@ export class Shutdown {
     const { waits, pool, runtime } = this.#parts.context;
     const deadline = this.#deadline;
     // This comes before the consumers abort their handlers, which could otherwise still commit.
-    void deadline.passed.then(() => this.#takeBack());
+    void deadline.passed.then(() => this.#cutOff());
     const cutOff = deadline.expired.then(() => {
       waits.end(closedMeanwhile());
       pool.destroy();
@@ -101,7 +101,7 @@ export class Shutdown {
     const { waits, pool, sends } = this.#parts.context;
     const deadline = this.#deadline;
     await (this.#isDrain ? this.#drain() : this.#finish());
-    this.#takeBack();
+    this.#cutOff();
     const ended = this.#parts.transactions()?.whenEnded() ?? true;
     // Code that has just settled its message can still send.
     await deadline.wait(this.#whenConsumersClosed());
@@ -188,7 +188,7 @@ export class Shutdown {
     this.#parts.refuseOpenings();
   }
 
-  #takeBack(): void {
+  #cutOff(): void {
     this.#refuseCalls();
     const count = this.#parts.transactions()?.abortAll() ?? 0;
     if (count === 0 || !this.#isDrain) return;

@@ -33,7 +33,7 @@ export class Handlers implements Engine {
   #isPaused = false;
   #hasAbandoned = false;
   /** Set once a close has stopped waiting for the handlers. Some may never finish, so `run` does not wait either. */
-  #isTakenBack = false;
+  #hasStoppedWaiting = false;
   /** Resolves once the latest workers have stopped and finished. */
   #ended: Promise<void> | undefined;
 
@@ -101,7 +101,7 @@ export class Handlers implements Engine {
     try {
       workers.wake();
       await workers.stopped.promise;
-      await this.#parts.changes.until(() => this.#isTakenBack || workers.eachRunning().next().done === true);
+      await this.#parts.changes.until(() => this.#hasStoppedWaiting || workers.eachRunning().next().done === true);
       await Promise.all(workers.unconfirmed);
       return workers.failure;
     } finally {
@@ -158,7 +158,7 @@ export class Handlers implements Engine {
     }
   }
 
-  /** Ends the turns of an outage. A drain gives their messages up, so later ones of their keys would pass them. */
+  /** Ends the trials of an outage. A drain gives their messages up, so later ones of their keys would pass them. */
   onDraining(): void {
     this.#workers?.outage.stop();
     this.#workers?.transactions?.onClosing();
@@ -225,7 +225,7 @@ export class Handlers implements Engine {
   }
 
   /** Leaves the messages of the unfinished attempts to the broker, and aborts their signals. */
-  takeBack(except: ReadonlySet<object>): void {
+  cutOff(except: ReadonlySet<object>): void {
     const what = this.#workers?.work.way === "listener" ? "the message listener" : "the handler";
     const attempts = [...this.attempts()].filter((attempt) => attempt.isUnfinished && !except.has(attempt));
     // A handler with a transaction of its own keeps its signal:
@@ -238,10 +238,10 @@ export class Handlers implements Engine {
       this.#parts.context.logger.warn(
         `${topic}: closing the consumer although ${what} is still processing ${messageId}`,
       );
-      attempt.takeBack();
+      attempt.cutOff();
     }
     for (const attempt of aborted) attempt.abort(new AlreadyClosedError("the consumer was closed"));
-    this.#isTakenBack = true;
+    this.#hasStoppedWaiting = true;
     this.#parts.changes.notify();
   }
 

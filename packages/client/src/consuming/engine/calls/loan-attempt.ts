@@ -60,8 +60,8 @@ export class LoanAttempt implements Attempt {
   declare awaitsTransaction?: boolean;
   /** Set between the failure of the call and the answer of the probe. */
   declare awaitsProbe?: boolean;
-  /** Set once a close has taken the message back. The result of the call then means nothing. */
-  declare isTakenBack?: boolean;
+  /** Set once a close has cut the call off. The result of the call then means nothing. */
+  declare isCutOff?: boolean;
 
   /** Starts an attempt for a message that waits for a worker. */
   constructor(loan: Loan, owner: AttemptOwner) {
@@ -185,7 +185,7 @@ export class LoanAttempt implements Attempt {
 
   /** `isExpired` tells whether the call has exceeded its time limit. `batch` stands for a call with several attempts. */
   fail(error: unknown, isExpired = false, batch?: object): Promise<void> | undefined {
-    if (this.isTakenBack || (!isExpired && this.#hasGivenUp(error))) return undefined;
+    if (this.isCutOff || (!isExpired && this.#hasGivenUp(error))) return undefined;
     const { work, outage: gate } = this.#owner;
     const { way, onError, reportsErrors = false } = work;
     const found = gate.onFailure(this, error, isExpired, batch);
@@ -210,7 +210,7 @@ export class LoanAttempt implements Attempt {
     this.#states.pauseTimeout(this.message, true);
     return found.then((outage) => {
       this.awaitsProbe = false;
-      return this.isTakenBack ? undefined : settle(outage, false);
+      return this.isCutOff ? undefined : settle(outage, false);
     });
   }
 
@@ -266,9 +266,9 @@ export class LoanAttempt implements Attempt {
   }
 
   /** Leaves the message to the broker. Call it before `abort`, because a handler may return normally when it gives up. */
-  takeBack(): void {
-    this.isTakenBack = true;
-    this.#states.takeBack(this.#loan);
+  cutOff(): void {
+    this.isCutOff = true;
+    this.#states.cutOff(this.#loan);
   }
 
   async #ask(onError: NonNullable<Work["onError"]>, thrown: Thrown): Promise<void> {

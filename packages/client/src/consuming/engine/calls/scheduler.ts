@@ -67,7 +67,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   #collects = false;
   /** The transactions that handlers have left open. */
   readonly #leftOpen = new WeakMap<object, { readonly firstCall: object; hasOtherCalls: boolean }>();
-  /** Without order by key, retries and new messages take turns, so that failing messages cannot occupy all workers. */
+  /** Without order by key, retries and new messages alternate, so that failing messages cannot occupy all workers. */
   #prefersRetry = false;
   #isWaking = false;
 
@@ -218,7 +218,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     const { lanes } = this;
     if (!lanes.review(loan)) {
       const key = this.orderedByKey ? laneKeyOf(loan.message as ReceivedMessage) : undefined;
-      // In an outage, keys take turns, and a message without one stays first.
+      // In an outage, keys alternate, and a message without one stays first.
       lanes.add(key, loan, precedes, key === undefined && loan.detail?.isOutage);
     }
     if (this.#waitsLong(loan)) this.#holdBackKeyOf(loan);
@@ -272,7 +272,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   /** Returns whether a message has to wait in the lane of its key. `isAlone`: no other call can run beside its own. */
   #needsLane(message: ReceivedMessage, isAlone: boolean): boolean {
     if (!this.orderedByKey) return false;
-    // In an outage, keys take turns. A waiting message may have the same key.
+    // In an outage, keys alternate. A waiting message may have the same key.
     if (this.outage.isOn || !this.lanes.isEmpty) return true;
     return !isAlone && hasLaneKey(message);
   }
@@ -315,7 +315,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
   }
 }
 
-/** Returns whether a message starts before another one of its key. A failed message keeps its turn. */
+/** Returns whether a message starts before another one of its key. A failed message keeps its place. */
 function precedes(loan: Loan, other: Loan): boolean {
   if (loan.message?.entry.owner !== other.message?.entry.owner) return loan.attempt !== undefined;
   return comparePlaces(loan.place, other.place) < 0;

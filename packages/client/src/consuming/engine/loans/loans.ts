@@ -213,7 +213,7 @@ export class Loans {
     const { inbox } = this.parts;
     const messages: ReceivedMessage[] = [];
     for (const loan of loans) {
-      // During a drain, an earlier turn of this loop can have released a message of the same key, and this loan with it.
+      // During a drain, an earlier pass of this loop can have released a message of the same key, and this loan with it.
       if (loan.isOver) continue;
       const { message, stage } = loan;
       if (loan.isWithApplication) this.settle(loan.place);

@@ -46,7 +46,7 @@ function gateWith(breaker, { random = 0, isolated = (call) => call() } = {}) {
     return outage;
   };
   /** Checks that the workers are woken for one failed message after exactly this time. */
-  const expectTurnIn = async (ms) => {
+  const expectTrialIn = async (ms) => {
     await clock.advance(ms - 1);
     const { wakes } = workers;
     expect(gate.room, `before ${ms} ms`).toBe(0);
@@ -54,7 +54,7 @@ function gateWith(breaker, { random = 0, isolated = (call) => call() } = {}) {
     expect([gate.room, workers.wakes], `after ${ms} ms`).toEqual([1, wakes + 1]);
   };
   const reasons = () => stalls.list().map(({ kind, reason }) => `${kind}: ${reason}`);
-  return { clock, gate, stalls, lines, workers, messageOf, start, fail, expectTurnIn, reasons };
+  return { clock, gate, stalls, lines, workers, messageOf, start, fail, expectTrialIn, reasons };
 }
 
 describe("a reported outage", () => {
@@ -64,31 +64,31 @@ describe("a reported outage", () => {
     expect([gate.isOn, gate.hasFailedProbe, gate.isProbing, gate.room]).toEqual([false, false, false, Infinity]);
   });
 
-  it("has turns that are ever further apart, up to 15 s", async () => {
-    const { gate, fail, expectTurnIn } = gateWith(false);
+  it("has trials that are ever further apart, up to 15 s", async () => {
+    const { gate, fail, expectTrialIn } = gateWith(false);
     for (const ms of [100, 100, 200, 400, 800, 1600, 3200, 6400, 12_800, 15_000, 15_000]) {
       expect([await fail(down()), gate.room, gate.hasFailedProbe]).toEqual([{}, 0, false]);
-      await expectTurnIn(ms);
+      await expectTrialIn(ms);
     }
   });
 
   it("shortens a wait by up to a tenth", async () => {
-    const { clock, fail, expectTurnIn } = gateWith(false, { random: 0.5 });
+    const { clock, fail, expectTrialIn } = gateWith(false, { random: 0.5 });
     await fail(down());
     await clock.advance(2000);
     await fail(down());
-    await expectTurnIn(1900);
+    await expectTrialIn(1900);
   });
 
   it("waits for the latest time that an error has asked for", async () => {
-    const { clock, start, fail, expectTurnIn, reasons } = gateWith(false);
+    const { clock, start, fail, expectTrialIn, reasons } = gateWith(false);
     const calls = [start("a"), start("b"), start("c")];
     await fail(down(60_000), calls[0]);
     await clock.advance(1000);
     await fail(down(10), calls[1]);
     await fail(down(), calls[2]);
     expect(reasons()).toEqual([expect.stringMatching(/^outage: the consumer of s pauses for 59000 ms and .*down/)]);
-    await expectTurnIn(59_000);
+    await expectTrialIn(59_000);
   });
 
   it("is logged in the trace of its failure, and makes the client unready from 5 s until it ends", async () => {
@@ -111,39 +111,39 @@ describe("a reported outage", () => {
   });
 
   it("ends with the success of a call that has started after the latest report, and of no earlier one", async () => {
-    const { clock, gate, workers, start, fail, expectTurnIn } = gateWith(false);
+    const { clock, gate, workers, start, fail, expectTrialIn } = gateWith(false);
     const calls = [start("a"), start("b"), start("c")];
     await fail(down(1000), calls[0]);
     gate.onSuccess(calls[2]);
     await fail(BAD, calls[1]);
     gate.onEnded(calls[2], false);
-    await expectTurnIn(1000);
+    await expectTrialIn(1000);
     gate.onSuccess(start());
     await clock.settle();
     expect([gate.isOn, workers.wakes, clock.pendingTimers]).toEqual([false, 2, 0]);
   });
 
-  it("ends if the message of a turn fails for a reason of its own", async () => {
+  it("ends if the message of a trial fails for a reason of its own", async () => {
     const { gate, fail } = gateWith(false);
     await fail(down());
     expect([await fail(BAD), gate.isOn]).toEqual([undefined, false]);
   });
 
-  it("has the next turn soon if a call gives its message back, and after 15 s if it hangs", async () => {
-    const { gate, start, fail, expectTurnIn } = gateWith(false);
+  it("has the next trial soon if a call gives its message back, and after 15 s if it hangs", async () => {
+    const { gate, start, fail, expectTrialIn } = gateWith(false);
     await fail(down(5000));
-    await expectTurnIn(5000);
+    await expectTrialIn(5000);
     gate.onEnded(start(), false);
-    await expectTurnIn(100);
+    await expectTrialIn(100);
     start("b");
-    await expectTurnIn(15_000);
+    await expectTrialIn(15_000);
   });
 
-  it("ends once a turn has stayed unused and no message is left", async () => {
-    const { clock, gate, workers, fail, expectTurnIn } = gateWith(false);
+  it("ends once a trial has stayed unused and no message is left", async () => {
+    const { clock, gate, workers, fail, expectTrialIn } = gateWith(false);
     workers.hasWork = false;
     await fail(down());
-    await expectTurnIn(100);
+    await expectTrialIn(100);
     workers.hasWork = true;
     await clock.advance(15_000);
     workers.hasWork = false;
@@ -324,7 +324,7 @@ describe("a probe", () => {
     expect([await fail(BAD), probes]).toEqual([{}, []]);
   });
 
-  it("skips the turns of its outage while only a draining consumer has messages", async () => {
+  it("skips the trials of its outage while only a draining consumer has messages", async () => {
     const { clock, gate, workers, messageOf, probes, pause } = withProbe();
     await pause();
     workers.waiting = [messageOf("a")];
@@ -337,14 +337,14 @@ describe("a probe", () => {
     expect(probes.length).toBe(2);
   });
 
-  it("takes the turns of its outage, in which no message starts and no failure counts", async () => {
+  it("takes the trials of its outage, in which no message starts and no failure counts", async () => {
     const { clock, gate, start, fail, probes, answer, pause, reasons } = withProbe();
     const running = [start("b"), start("c")];
     await pause();
     expect(await fail(BAD, running[0])).toEqual({});
     for (const [index, ms] of [100, 100, 200, 400].entries()) {
       await clock.advance(ms - 1);
-      // This report neither moves the turn nor replaces the reason.
+      // This report neither moves the trial nor replaces the reason.
       await fail(down(), running[1]);
       expect([probes.length, gate.room]).toEqual([index + 1, 0]);
       expect(reasons()).toEqual([expect.stringMatching(/pauses, because its probe fails.*returned false/)]);
@@ -354,7 +354,7 @@ describe("a probe", () => {
     expect([gate.isOn, reasons()]).toEqual([false, []]);
   });
 
-  it("takes over a reported outage if it fails after a turn", async () => {
+  it("takes over a reported outage if it fails after a trial", async () => {
     const { gate, fail, pause } = withProbe();
     await fail(down());
     await pause();

@@ -10,8 +10,8 @@ import { statesOf } from "../settling/message-states.ts";
 import { OutageProbe, type ProbeFailure } from "./outage-probe.ts";
 import { type GatedCall, reportedOutage } from "./outage-report.ts";
 
-/** The limits of the time between two turns, in ms. */
-const TURN_MS = { min: 100, max: 15_000 };
+/** The limits of the time between two trials, in ms. */
+const TRIAL_MS = { min: 100, max: 15_000 };
 /** Time in ms for which an outage that a call has reported after its time limit explains other timeouts. */
 const LATE_REPORT_MS = 120_000;
 
@@ -38,19 +38,19 @@ export interface OutageGateParts {
 
 interface Pause {
   source: Source;
-  /** The wait for a turn is as long as the time since then, so it doubles. */
+  /** The wait for a trial is as long as the time since then, so it doubles. */
   readonly sinceMs: number;
   /** The serial number above which a call can end the outage. */
   endsAfter: number;
   /** The time before which an error has asked for no further call. */
   requestedMs: number;
   /** Whether one message may start, to see whether the outage is over. */
-  isTurn: boolean;
+  isTrial: boolean;
 }
 
 /**
- * Decides for some workers whether a failure is an outage, and which messages start during one. A pause has turns, ever
- * further apart. Each turn calls the probe if that has found the outage, and otherwise starts one message.
+ * Decides for some workers whether a failure is an outage, and which messages start during one. A pause has trials, ever
+ * further apart. Each trial calls the probe if that has found the outage, and otherwise starts one message.
  */
 export class OutageGate {
   readonly #parts: OutageGateParts;
@@ -93,13 +93,13 @@ export class OutageGate {
   get room(): number {
     const pause = this.#pause;
     if (pause === undefined) return Number.POSITIVE_INFINITY;
-    return this.#state !== "stopped" && pause.isTurn ? 1 : 0;
+    return this.#state !== "stopped" && pause.isTrial ? 1 : 0;
   }
 
   /** Records the start of a call, and returns its serial number. */
   onStarted(): number {
     // A call that hangs must not be the last one.
-    if (this.#pause !== undefined) this.#nextTurnIn(TURN_MS.max, this.#pause);
+    if (this.#pause !== undefined) this.#nextTrialIn(TRIAL_MS.max, this.#pause);
     return ++this.#started;
   }
 
@@ -146,14 +146,14 @@ export class OutageGate {
     const pause = this.#pause;
     if (pause === undefined || serial <= pause.endsAfter) return;
     if (counts) this.#resume();
-    else this.#nextTurnIn(TURN_MS.min, pause);
+    else this.#nextTrialIn(TRIAL_MS.min, pause);
   }
 
   /** Ends the wait for the probe, because a consumer drains or closes. The workers may have other consumers. */
   onLeaving(): void {
     if (this.#state === "working") this.#state = "left";
     this.#probe?.cancel();
-    if (this.#pause?.source === "probe") this.#nextTurnIn(TURN_MS.min, this.#pause);
+    if (this.#pause?.source === "probe") this.#nextTrialIn(TRIAL_MS.min, this.#pause);
   }
 
   /** Makes this outage, or a later one, last until the workers end. */
@@ -176,7 +176,7 @@ export class OutageGate {
       // While the probe ran, a call from before the outage can have thrown an `UnavailableError` that asks for a wait.
       // The probe then succeeds, but that wait is not over.
       const waitMs = pause.requestedMs - this.#nowMs();
-      if (waitMs > TURN_MS.min) this.#nextTurnIn(waitMs, pause);
+      if (waitMs > TRIAL_MS.min) this.#nextTrialIn(waitMs, pause);
       else this.#resume();
     }
   };
@@ -193,7 +193,7 @@ export class OutageGate {
   /** Begins or continues a pause. */
   #pauseFor(source: Source, error: unknown, call?: GatedCall): void {
     const nowMs = this.#nowMs();
-    this.#pause ??= { source, sinceMs: nowMs, endsAfter: 0, requestedMs: nowMs, isTurn: false };
+    this.#pause ??= { source, sinceMs: nowMs, endsAfter: 0, requestedMs: nowMs, isTrial: false };
     const pause = this.#pause;
     if (pause.source !== "probe") pause.source = source;
     // Under a rate limit, the calls in progress can still succeed.
@@ -201,8 +201,8 @@ export class OutageGate {
     pause.requestedMs = Math.max(pause.requestedMs, nowMs + (outageOf(error)?.retryAfterMs ?? 0));
     const requestedMs = pause.requestedMs - nowMs;
     const jitter = 1 - this.#parts.context.runtime.random.float() / 10;
-    const backoffMs = Math.max(TURN_MS.min, Math.min(TURN_MS.max, nowMs - pause.sinceMs) * jitter);
-    if (source === pause.source || requestedMs > 0) this.#nextTurnIn(requestedMs || backoffMs, pause);
+    const backoffMs = Math.max(TRIAL_MS.min, Math.min(TRIAL_MS.max, nowMs - pause.sinceMs) * jitter);
+    if (source === pause.source || requestedMs > 0) this.#nextTrialIn(requestedMs || backoffMs, pause);
     if (source !== pause.source || this.#state === "stopped") return;
     const wait = requestedMs > 0 ? ` for ${Math.round(requestedMs)} ms` : "";
     this.#report(this, {
@@ -220,28 +220,28 @@ export class OutageGate {
     this.#parts.context.stalls.report(owner, { topic, subscription, inTrace: this.#inTrace, ...stall, reason });
   }
 
-  #nextTurnIn(delayMs: number, pause: Pause): void {
-    pause.isTurn = false;
+  #nextTrialIn(delayMs: number, pause: Pause): void {
+    pause.isTrial = false;
     this.#timer?.cancel();
     if (this.#state === "stopped") return;
-    this.#timer = this.#parts.context.runtime.clock.setTimer(delayMs, () => this.#onTurn(pause));
+    this.#timer = this.#parts.context.runtime.clock.setTimer(delayMs, () => this.#onTrial(pause));
   }
 
-  #onTurn(pause: Pause): void {
+  #onTrial(pause: Pause): void {
     // The messages have gone to another consumer, or were skipped, so no call can tell how things are.
-    if ((pause.isTurn || this.#state === "left") && !this.#parts.hasWork()) this.#resume();
+    if ((pause.isTrial || this.#state === "left") && !this.#parts.hasWork()) this.#resume();
     else if (pause.source === "probe") this.#probeAgain(pause);
     else {
-      this.#nextTurnIn(TURN_MS.max, pause);
-      pause.isTurn = true;
+      this.#nextTrialIn(TRIAL_MS.max, pause);
+      pause.isTrial = true;
       this.#parts.wake();
     }
   }
 
-  /** Skips the turn if only a draining consumer has messages, because the application may have closed what the probe needs. */
+  /** Skips the trial if only a draining consumer has messages, because the application may have closed what the probe needs. */
   #probeAgain(pause: Pause): void {
     const isEnding = this.#state === "left" && this.#parts.messages().every((message) => statesOf(message).isDraining);
-    if (isEnding) this.#nextTurnIn(TURN_MS.min, pause);
+    if (isEnding) this.#nextTrialIn(TRIAL_MS.min, pause);
     else void this.#probe?.ask();
   }
 

@@ -380,7 +380,7 @@ export class MessageStates implements MessageSink {
   }
 
   /** Ends the loan of a running attempt. */
-  takeBack(loan: Loan): void {
+  cutOff(loan: Loan): void {
     if (!loan.isOver) this.#loans.enter(loan, "released");
   }
 
