@@ -28,6 +28,10 @@ export class DeliveryHistory {
     return this.#failed.size;
   }
 
+  get lastEntry(): ChunkPlace {
+    return { ledgerId: this.#ledgerId, entryId: this.#entryId };
+  }
+
   /** Records an entry. Returns whether it can have been delivered before. */
   onEntry({ ledgerId, entryId }: AckPlace): boolean {
     if (ledgerId < this.#ledgerId || (ledgerId === this.#ledgerId && entryId <= this.#entryId)) return true;

@@ -1,4 +1,5 @@
 import type { ClientContext } from "../../../context/client-context.ts";
+import type { LoopWatch } from "../../../context/loop-watch.ts";
 import type { Changes } from "../../../kit/changes.ts";
 import type { AttemptOutcome } from "../../../observability/telemetry.ts";
 import { ackTimeoutMsOf } from "../../options/redelivery-backoff.ts";
@@ -30,6 +31,7 @@ export interface MessageParts {
   readonly inbox: Inbox;
   readonly hooks: ConsumerHooks;
   readonly letters: Letters;
+  readonly loopWatch: LoopWatch;
   /** Reports each attempt that ends. */
   readonly changes: Changes;
   /** Called when the application no longer has a message that it had received. */
@@ -286,7 +288,9 @@ export class Loans {
 
   /** Records a message that a drain waits for, until `settle` is called. */
   unsettle(place: AckPlace): void {
-    if (this.partition.options.durable) this.table.receive(place);
+    if (!this.partition.options.durable) return;
+    this.table.receive(place);
+    this.parts.loopWatch.onWork();
   }
 
   settle(place: AckPlace): void {

@@ -85,8 +85,8 @@ export class Standings {
   readonly before: Record<"rewound" | "outOfOrder" | "takenBack", number> = { rewound: 0, outOfOrder: 0, takenBack: 0 };
   /** The result of each delivery's letter. */
   readonly letters: WeakMap<AckPlace, Promise<void>> = new WeakMap();
-  /** The later deliveries that are out of order. */
-  readonly outOfOrder: WeakSet<AckPlace> = new WeakSet();
+  /** Whether single deliveries are out of order, whatever their generation. */
+  outOfOrder: WeakMap<AckPlace, boolean> = new WeakMap();
   /** The undecided deliveries, by key. */
   readonly undecided: Map<string, ReceivedMessage[]> = new Map();
   /** The deliveries that have timed out, by their attempts. */
@@ -123,7 +123,7 @@ export class Standings {
         return (target.generation ?? before.rewound) < before.rewound;
       case "outOfOrder": {
         const delivery = before.takenBack > 0 ? this.deliveryOf(target) : undefined;
-        return delivery !== undefined && (delivery.generation < before.outOfOrder || this.outOfOrder.has(delivery));
+        return delivery !== undefined && (this.outOfOrder.get(delivery) ?? delivery.generation < before.outOfOrder);
       }
       case "undecided": {
         const delivery = this.undecided.size > 0 ? this.deliveryOf(target) : undefined;

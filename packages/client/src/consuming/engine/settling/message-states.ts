@@ -17,6 +17,7 @@ import { DelayedMessages } from "./delayed-messages.ts";
 import { FailedMessages } from "./failed-messages.ts";
 import { Forwarding } from "./forwarding.ts";
 import { OldCalls } from "./old-calls.ts";
+import { RepeatedCalls } from "./repeated-calls.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
 import type { TransactionMembers } from "./transaction-members.ts";
 
@@ -53,6 +54,7 @@ export class MessageStates implements MessageSink {
   readonly #loans: Loans;
   #members: TransactionMembers | undefined;
   readonly #oldCalls: OldCalls;
+  readonly #repeatedCalls: RepeatedCalls;
   readonly #delayed: DelayedMessages;
   /** The unacknowledged messages of a non-durable subscription by their ids, because a retry needs the payload. */
   readonly #byId: WeakMap<AckPlace, ReceivedMessage> | undefined;
@@ -77,6 +79,7 @@ export class MessageStates implements MessageSink {
     this.failures = new FailedMessages(this.#loans, this.watch);
     this.forwarding = new Forwarding(this.#loans, this);
     this.#oldCalls = new OldCalls(this.#loans);
+    this.#repeatedCalls = new RepeatedCalls(this.#loans);
     this.#delayed = new DelayedMessages(this.#loans);
   }
 
@@ -118,6 +121,7 @@ export class MessageStates implements MessageSink {
     if (loans.isDraining) return;
     this.watch.onDelivered();
     this.#oldCalls.onDelivered(messages);
+    this.#repeatedCalls.onDelivered(messages);
     const isRepeated = loans.canRedeliver && loans.history.onEntry(first);
     // The broker delays messages only on Shared and Key_Shared subscriptions, and Pulsar 2.10 none of a transaction.
     // It can also deliver them a second early, which a queue does not accept.
@@ -167,6 +171,7 @@ export class MessageStates implements MessageSink {
     this.#parts.changes.notify();
     history.forgetAcknowledged();
     if (!comesAgain) return;
+    if (what !== "activeRole" && partition.connected) this.#repeatedCalls.onEnded(what === "connection");
     partition.skipped(partition.dropReceived());
     this.standings.onTakenBack();
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
@@ -187,6 +192,7 @@ export class MessageStates implements MessageSink {
     // 3. The application acknowledges message 2 cumulatively, which must not include message 1.
     if (!this.#delayed.hasHeld) this.#passedUpTo = undefined;
     this.#oldCalls.onMoved();
+    this.#repeatedCalls.onEnded(false);
     this.#delayed.onMoved();
     loans.history = new DeliveryHistory();
     this.#parts.onSettled();
@@ -404,6 +410,7 @@ export class MessageStates implements MessageSink {
   acknowledge(target: AckPlace): Promise<void> {
     const withheld = this.#withhold(target);
     if (withheld !== undefined) return withheld;
+    this.#repeatedCalls.onAcknowledged(target);
     this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
     return this.#loans.acknowledge(target);
   }
@@ -421,6 +428,7 @@ export class MessageStates implements MessageSink {
       this.partition.observer.acknowledged(delivery, false);
       loans.acknowledged(delivery, loans.find(delivery));
     } else {
+      this.#repeatedCalls.onAcknowledged(delivery, true);
       // Without a timer, `finish` repeats the message or leaves it to the broker.
       this.pauseTimeout(delivery, true);
       loans.settle(delivery);

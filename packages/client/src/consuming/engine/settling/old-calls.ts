@@ -125,12 +125,13 @@ export class OldCalls {
 
   #dropAll(): void {
     this.#unsent = undefined;
+    this.#standings.outOfOrder = new WeakMap();
     this.#standings.before.outOfOrder = this.#loans.partition.generation;
   }
 
   #onRewound(messages: readonly ReceivedMessage[]): void {
     for (const message of messages) {
-      this.#standings.outOfOrder.add(message);
+      this.#standings.outOfOrder.set(message, true);
       this.#loans.history.forgetAcknowledgement(message);
     }
   }

@@ -1,0 +1,85 @@
+import type { Connection } from "../../../connection/connection.ts";
+import type { ChunkPlace } from "../../../messages/message-id.ts";
+import { fingerprintOf } from "../../partition/entries/fingerprint.ts";
+import { type AckPlace, compareEntries, placeKey } from "../../partition/entries/places.ts";
+import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
+import { laneKeyOf } from "../../subscription/letters/returned-letter.ts";
+import type { Loans } from "../loans/loans.ts";
+
+/** Maximum number of repeated messages to follow in one attachment. */
+const REPEATS_MAX = 10_000;
+
+interface Repeat {
+  /** The position and the fingerprint, because another topic can have the same positions. */
+  readonly id: string;
+  /** A message without a key stands for itself. */
+  readonly key: string;
+  readonly generation: number;
+  /** Set by its acknowledgement. `position` is the `writtenBytes` of the connection at that time. */
+  finished?: { readonly connection: Connection | undefined; readonly position: number };
+}
+
+/**
+ * Ends the circle of a call that blocks the event loop, and so loses its acknowledgement with the connection each time.
+ * The first loss repeats messages. If the loop blocks again, and the connection is lost again, the repeats that have
+ * finished are acknowledged at their next delivery without a call. Their key has to start again exactly with them, which it
+ * does not after a rewind. A bad network alone proves nothing, because another worker can have written an older value.
+ */
+export class RepeatedCalls {
+  readonly #loans: Loans;
+  #standstills = 0;
+  /** The last entry from before a blocked loop has lost the connection. */
+  #upTo: ChunkPlace | undefined;
+  /** By position, in the order of their latest deliveries. */
+  #repeats = new Map<string, Repeat>();
+  /** The repeats with which each key has to start again. */
+  #expected = new Map<string, Repeat[]>();
+
+  constructor(loans: Loans) {
+    this.#loans = loans;
+  }
+
+  /** Called when an attachment or its position has ended. */
+  onEnded(isConnectionLost: boolean): void {
+    const { parts, partition, history } = this.#loans;
+    const standstills = isConnectionLost ? parts.loopWatch.onConnectionLost(partition.topic) : this.#standstills;
+    this.#upTo = standstills > this.#standstills ? history.lastEntry : undefined;
+    this.#standstills = standstills;
+    const isUnproven = ({ finished }: Repeat): boolean =>
+      finished?.connection === undefined || finished.position >= finished.connection.provenBytes;
+    this.#repeats = new Map(this.#upTo && [...this.#repeats].filter(([, repeat]) => isUnproven(repeat)));
+    this.#expected = Map.groupBy(this.#repeats.values(), ({ key }) => key);
+  }
+
+  /** A dropped acknowledgement counts only for its own delivery, because a later one follows other calls of its key. */
+  onAcknowledged(place: AckPlace, isDropped = false): void {
+    const repeat = this.#isRepeat(place) ? this.#repeats.get(placeKey(place)) : undefined;
+    if (repeat === undefined || (isDropped && place.generation !== repeat.generation)) return;
+    const { connection } = this.#loans.partition.acknowledger.wire;
+    repeat.finished = { connection, position: connection?.writtenBytes ?? 0 };
+  }
+
+  onDelivered(messages: readonly ReceivedMessage[]): void {
+    if (!this.#isRepeat(messages[0] as ReceivedMessage)) return;
+    const { table, history, standings } = this.#loans;
+    for (const message of messages) {
+      const place = placeKey(message);
+      const id = `${place}:${fingerprintOf(message.entry.metadata)}`;
+      const key = laneKeyOf(message) ?? id;
+      const next = this.#expected.get(key)?.shift();
+      const running = table.get(message);
+      this.#repeats.delete(place);
+      if (this.#repeats.size < REPEATS_MAX) this.#repeats.set(place, { id, key, generation: message.generation });
+      if (next?.id === id && next.finished !== undefined) {
+        history.onAcknowledged(message);
+        // The next call can lose this acknowledgement again.
+        this.onAcknowledged(message);
+      } else if (next?.id === id && running?.attempt !== undefined) standings.outOfOrder.set(running.place, false);
+      else this.#expected.delete(key);
+    }
+  }
+
+  #isRepeat(place: ChunkPlace): boolean {
+    return this.#upTo !== undefined && compareEntries(place, this.#upTo) <= 0;
+  }
+}
