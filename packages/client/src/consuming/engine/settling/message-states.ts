@@ -2,7 +2,7 @@ import type { UnsettledMessage } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../coordinators/coordinated-transaction.ts";
 import { migratedError, takenBackError } from "../../../coordinators/transaction-checks.ts";
 import { type PulsarError, switchedError } from "../../../errors/errors.ts";
-import { type AckPlace, compareEntries, comparePlaces, placeOf } from "../../partition/entries/places.ts";
+import { type AckPlace, compareEntries, comparePlaces, placeKey, placeOf } from "../../partition/entries/places.ts";
 import { type MessageOwner, type MessageSink, ReceivedMessage } from "../../partition/entries/received-message.ts";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
 import type { ConsumerHooks } from "../../subscription/consumer-hooks.ts";
@@ -50,10 +50,10 @@ export class MessageStates implements MessageSink {
   readonly failures: FailedMessages;
   readonly standings: Standings;
   readonly forwarding: Forwarding;
+  readonly oldCalls: OldCalls;
   readonly #parts: MessageParts;
   readonly #loans: Loans;
   #members: TransactionMembers | undefined;
-  readonly #oldCalls: OldCalls;
   readonly #repeatedCalls: RepeatedCalls;
   readonly #delayed: DelayedMessages;
   /** The unacknowledged messages of a non-durable subscription by their ids, because a retry needs the payload. */
@@ -78,7 +78,7 @@ export class MessageStates implements MessageSink {
     this.watch = new SubscriptionWatch(this.#loans);
     this.failures = new FailedMessages(this.#loans, this.watch);
     this.forwarding = new Forwarding(this.#loans, this);
-    this.#oldCalls = new OldCalls(this.#loans);
+    this.oldCalls = new OldCalls(this.#loans);
     this.#repeatedCalls = new RepeatedCalls(this.#loans);
     this.#delayed = new DelayedMessages(this.#loans);
   }
@@ -118,9 +118,9 @@ export class MessageStates implements MessageSink {
     const loans = this.#loans;
     const { inbox, context } = this.#parts;
     const first = messages[0] as ReceivedMessage;
+    this.oldCalls.onDelivered(messages);
     if (loans.isDraining) return;
     this.watch.onDelivered();
-    this.#oldCalls.onDelivered(messages);
     this.#repeatedCalls.onDelivered(messages);
     const isRepeated = loans.canRedeliver && loans.history.onEntry(first);
     // The broker delays messages only on Shared and Key_Shared subscriptions, and Pulsar 2.10 none of a transaction.
@@ -157,7 +157,7 @@ export class MessageStates implements MessageSink {
     const loans = this.#loans;
     if (loans.isShared) this.standings.onTakenBack();
     this.watch.reset();
-    this.#oldCalls.onRedelivering();
+    this.oldCalls.onRedelivering();
     loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
     for (const loan of loans.table.all()) {
       // After a reconnection, only its ack timeout can bring the message of a non-durable subscription back.
@@ -177,8 +177,8 @@ export class MessageStates implements MessageSink {
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
     const isOrdered = this.#holdsBack && this.#processor?.orderedByKey === true;
     if (!isWorking || !isOrdered) return;
-    if (what === "activeRole") this.#oldCalls.onInactive();
-    else this.#oldCalls.onDetached(what === "attachment");
+    if (what === "activeRole") this.oldCalls.onInactive();
+    else this.oldCalls.onDetached(what === "attachment");
   }
 
   onMoved(): void {
@@ -191,7 +191,7 @@ export class MessageStates implements MessageSink {
     // 2. A seek releases all loans.
     // 3. The application acknowledges message 2 cumulatively, which must not include message 1.
     if (!this.#delayed.hasHeld) this.#passedUpTo = undefined;
-    this.#oldCalls.onMoved();
+    this.oldCalls.onMoved();
     this.#repeatedCalls.onEnded(false);
     this.#delayed.onMoved();
     loans.history = new DeliveryHistory();
@@ -222,8 +222,8 @@ export class MessageStates implements MessageSink {
    */
   drain(finishesBatches: boolean): void {
     const loans = this.#loans;
+    if (!loans.isDraining) this.oldCalls.onDraining();
     loans.queue.isDraining = true;
-    if (this.#oldCalls.isWaiting) void this.partition.acks.drop();
     const all = loans.table.all();
     this.failures.retry(all.filter((loan) => this.failures.isExhausted(loan)));
     const isStarted = (message: ReceivedMessage): boolean => finishesBatches && isOfStartedBatch(message);
@@ -424,15 +424,15 @@ export class MessageStates implements MessageSink {
     const delivery = this.standings.deliveryOf(target) as ReceivedMessage;
     if (verdict === "defer") {
       // The history acknowledges the next delivery of the message without a call.
-      this.#oldCalls.onDeferred(delivery);
+      this.oldCalls.onDeferred(delivery, placeKey(delivery));
       this.partition.observer.acknowledged(delivery, false);
       loans.acknowledged(delivery, loans.find(delivery));
-    } else {
-      this.#repeatedCalls.onAcknowledged(delivery, true);
-      // Without a timer, `finish` repeats the message or leaves it to the broker.
-      this.pauseTimeout(delivery, true);
-      loans.settle(delivery);
+      return this.partition.acks.notSent();
     }
+    this.#repeatedCalls.onAcknowledged(delivery, true);
+    // Without a timer, `finish` repeats the message or leaves it to the broker.
+    this.pauseTimeout(delivery, true);
+    loans.settle(delivery);
     return this.partition.acks.drop();
   }
 

@@ -23,7 +23,7 @@ it.each([
     await f.clock.advance(1000);
     for (const entryId of again) deliver(entryId);
     await f.clock.advance(laterMs);
-    const [result] = await Promise.all([f.consumer.close({ drain: true }), f.clock.advance(1000)]);
+    const [result] = await Promise.all([f.consumer.close({ drain: true }), f.clock.advance(3000)]);
     expect([calls, acks(f), result]).toEqual([3, [["individual", ...again.map(String)]], { drained }]);
   },
 );

@@ -1,5 +1,7 @@
+import { ignoreFailure } from "@pulsewire/runtime";
+import { type Deadline, within } from "../../../context/deadline.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
-import { compareEntries, comparePlaces, entryKey } from "../../partition/entries/places.ts";
+import { compareEntries, comparePlaces, entryKey, placeKey } from "../../partition/entries/places.ts";
 import { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { laneKeyOf } from "../../subscription/letters/returned-letter.ts";
 import type { Loans } from "../loans/loans.ts";
@@ -9,6 +11,8 @@ import type { Standings } from "../loans/standings.ts";
 const DELIVERIES_MAX = 10_000;
 /** Time in ms after subscribing within which a broker repeats a message, unless it gives that to another consumer. */
 const REPEATS_MS = 2000;
+/** How a drain fetches the messages that it must still acknowledge: the permits at a time, and the time limit in ms. */
+const FETCH = { permits: 100, limitMs: 10_000 };
 
 /**
  * Decides about the acknowledgements of calls that have outlived their attachment, for a consumer that keeps the order of keys.
@@ -28,8 +32,8 @@ export class OldCalls {
   readonly #standings: Standings;
   /** The entries whose acknowledgements were unsent, and the keys that other messages have started again since. */
   #unsent: { readonly entries: Set<string>; readonly keys: Set<string | undefined>; deliveries: number } | undefined;
-  /** The last entry whose acknowledgement waits, until the broker has delivered that far again. */
-  #lastWaiting: ChunkPlace | undefined;
+  /** The keys of the messages and entries whose acknowledgements wait for their next delivery, and the last of them. */
+  #owed: { readonly places: Set<string>; last: ChunkPlace } | undefined;
   /** The monotonic time at which the broker last started again. */
   #startedMs = 0;
 
@@ -38,11 +42,28 @@ export class OldCalls {
     this.#standings = loans.standings;
   }
 
-  /** Whether the broker lacks the acknowledgement of a finished call, so that the next consumer would repeat it. */
-  get isWaiting(): boolean {
+  /** Called before a drain. If the broker has had its chance to repeat a message, another consumer has got that. */
+  onDraining(): void {
     const { connected, exhausted } = this.#loans.partition;
-    const hadChance = connected && !exhausted && this.#nowMs() - this.#startedMs >= REPEATS_MS;
-    return this.#lastWaiting !== undefined && !hadChance;
+    if (connected && !exhausted && this.#nowMs() - this.#startedMs >= REPEATS_MS) this.#owed = undefined;
+  }
+
+  /**
+   * Fetches until the messages with waiting acknowledgements have come again. Call it after the last call of a drain,
+   * because other consumers cannot get what it fetches. Silence proves nothing, so it leaves them unacknowledged.
+   */
+  async fetchOwed(deadline: Deadline): Promise<void> {
+    const { partition, parts } = this.#loans;
+    const untilMs = this.#nowMs() + FETCH.limitMs;
+    while (this.#owed && partition.isLive && !partition.acks.hasDropped && !deadline.isPassed) {
+      const leftMs = untilMs - this.#nowMs();
+      if (leftMs <= 0) break;
+      const { connected, permits } = partition;
+      if (connected && permits.exhausted) permits.ensure(FETCH.permits);
+      const next = deadline.wait(connected ? parts.changes.next() : partition.whenAttached().catch(ignoreFailure));
+      if (!(await within(parts.context.runtime.clock, connected ? Math.min(REPEATS_MS, leftMs) : leftMs, next))) break;
+    }
+    this.#giveUp();
   }
 
   onRedelivering(): void {
@@ -51,7 +72,7 @@ export class OldCalls {
 
   /** Called when another consumer has become the active one. That is no rewind, which would end the attachment. */
   onInactive(): void {
-    this.#lastWaiting = undefined;
+    this.#giveUp();
     if (this.#loans.partition.acks.dropAfterLoss(true)) this.#dropAll();
   }
 
@@ -68,8 +89,8 @@ export class OldCalls {
     }
     if (unsent.length > 0) {
       this.#unsent = { entries: new Set(unsent.map(entryKey)), keys: new Set(), deliveries: 0 };
-      for (const entry of unsent) this.onDeferred(entry);
-      acks.dropAfterLoss(false);
+      for (const entry of unsent) this.onDeferred(entry, entryKey(entry));
+      acks.removeUnsent();
     }
     for (const { attempt, place } of table.all()) {
       if (attempt === undefined || !(place instanceof ReceivedMessage)) continue;
@@ -83,13 +104,16 @@ export class OldCalls {
   onMoved(): void {
     for (const messages of this.#standings.undecided.values()) this.#onRewound(messages);
     this.#standings.undecided.clear();
-    this.#unsent = this.#lastWaiting = undefined;
+    this.#unsent = undefined;
+    this.#giveUp();
   }
 
   onDelivered(messages: readonly ReceivedMessage[]): void {
-    if (this.#lastWaiting && compareEntries(messages[0] as ReceivedMessage, this.#lastWaiting) >= 0)
-      this.#lastWaiting = undefined;
-    if (this.#standings.undecided.size === 0 && this.#unsent === undefined) return;
+    if (this.#standings.undecided.size > 0 || this.#unsent !== undefined) this.#decide(messages);
+    if (this.#owed !== undefined) this.#settleOwed(messages, this.#owed.places, this.#owed.last);
+  }
+
+  #decide(messages: readonly ReceivedMessage[]): void {
     for (const message of messages) {
       if (this.#isFinished(message)) {
         this.#loans.history.onAcknowledged(message);
@@ -102,10 +126,33 @@ export class OldCalls {
     }
   }
 
-  /** Records an acknowledgement that waits for the next delivery of its message. */
-  onDeferred({ ledgerId, entryId }: ChunkPlace): void {
+  /** Records an acknowledgement that waits for the next delivery of the message or entry with the key `place`. */
+  onDeferred({ ledgerId, entryId }: ChunkPlace, place: string): void {
     const entry = { ledgerId, entryId };
-    if (compareEntries(entry, this.#lastWaiting ?? entry) >= 0) this.#lastWaiting = entry;
+    this.#owed ??= { places: new Set(), last: entry };
+    this.#owed.places.add(place);
+    if (compareEntries(entry, this.#owed.last) > 0) this.#owed.last = entry;
+  }
+
+  /** Acknowledges the owed messages of an entry during a drain. Otherwise, the consumer does that when it admits them. */
+  #settleOwed(messages: readonly ReceivedMessage[], places: Set<string>, last: ChunkPlace): void {
+    const { partition, history, isDraining, parts } = this.#loans;
+    const first = messages[0] as ReceivedMessage;
+    const isWhole = (first.chunks ?? [first]).filter((entry) => places.delete(entryKey(entry))).length > 0;
+    const owed = messages.filter((message) => places.delete(placeKey(message)) || isWhole);
+    const finished = isDraining ? owed.filter((message) => history.isAcknowledged(message)) : owed;
+    if (isDraining) for (const message of finished) partition.acknowledger.repeat(message);
+    const isPart = owed.length > 0 && owed.length < messages.length && partition.repeatsBatches;
+    if (isPart || finished.length < owed.length) void partition.acks.drop();
+    if (places.size === 0) this.#owed = undefined;
+    else if (compareEntries(first, last) >= 0) this.#giveUp();
+    if (isDraining) parts.changes.notify();
+  }
+
+  /** Stops waiting for the owed messages. A drain then reports that it has not finished. */
+  #giveUp(): void {
+    if (this.#owed !== undefined) void this.#loans.partition.acks.drop();
+    this.#owed = undefined;
   }
 
   /** Returns whether a delivery only lacks its unsent acknowledgement, and follows no other message of its key. */
@@ -132,6 +179,7 @@ export class OldCalls {
   #onRewound(messages: readonly ReceivedMessage[]): void {
     for (const message of messages) {
       this.#standings.outOfOrder.set(message, true);
+      if (this.#owed?.places.has(placeKey(message))) void this.#loans.partition.acks.drop();
       this.#loans.history.forgetAcknowledgement(message);
     }
   }
