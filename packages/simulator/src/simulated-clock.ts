@@ -20,7 +20,7 @@ export class SimulatedClock implements Clock {
   }
 
   now(): number {
-    return Math.floor(this.#startMs + this.#timeline.elapsedMs + (this.#node?.skewMs ?? 0));
+    return Math.floor(this.#startMs + this.monotonicMs() + (this.#node?.skewMs ?? 0));
   }
 
   systemMs(): number {
@@ -28,12 +28,12 @@ export class SimulatedClock implements Clock {
   }
 
   monotonicMs(): number {
-    return this.#timeline.elapsedMs;
+    return this.#timeline.elapsedMs + this.#aheadMs;
   }
 
   setTimer(delayMs: number, callback: () => void): Timer {
     if (this.#ended) return NEVER;
-    const event = this.#timeline.after(delayMs, callback, this.#node);
+    const event = this.#timeline.after(this.#aheadMs + Math.max(0, delayMs), callback, this.#node);
     return {
       cancel: () => {
         event.cancelled = true;
@@ -52,7 +52,12 @@ export class SimulatedClock implements Clock {
   }
 
   soon(callback: () => void): void {
+    // After a blocked event loop, this callback precedes the overdue timers and the input, as `setImmediate` does.
     if (!this.#ended) this.#timeline.after(0, callback, this.#node);
+  }
+
+  get #aheadMs(): number {
+    return this.#node?.aheadMs ?? 0;
   }
 
   /** Whether the process that uses this clock has crashed. */

@@ -67,7 +67,7 @@ export class SimulatedNetwork implements Network {
       return Promise.reject(new NetworkError("ConnectFailed", `${to} cannot be reached from ${from}`));
     }
     const delayMs = between(this.#random, faults.delayMsMin, faults.delayMsMax) + world.links.extraDelayMs(from, to);
-    return new Promise((resolve) => world.timeline.after(delayMs, resolve, world.node(to)));
+    return new Promise((resolve) => world.timeline.after(world.node(from).aheadMs + delayMs, resolve, world.node(to)));
   }
 
   #register(options: ListenOptions, endpoint: Endpoint): Listener {
@@ -115,8 +115,9 @@ class Attempt {
     };
     const onAbort = (): void => settle(() => reject(aborted()));
     const timeoutMs = options.timeoutMs ?? CONNECT_TIMEOUT_MS;
+    const { aheadMs } = world.node(this.#node);
     const timeout = world.timeline.after(
-      timeoutMs,
+      aheadMs + timeoutMs,
       () => settle(() => reject(new NetworkError("ConnectTimeout", `${key} did not respond within ${timeoutMs} ms`))),
       world.node(this.#node),
     );
@@ -124,7 +125,7 @@ class Attempt {
     options.signal?.addEventListener("abort", onAbort);
     if (target !== undefined && this.#isCutOff(target)) return;
     // Do not wait for a paused target, because its operating system responds even if its process is paused.
-    world.timeline.after(this.#delayMs(target), () => {
+    world.timeline.after(aheadMs + this.#delayMs(target), () => {
       const refusal = this.#refusal(key);
       if (this.#settled) return;
       if (refusal !== undefined) this.#answer(target, timeout, () => fail(refusal));

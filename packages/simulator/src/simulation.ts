@@ -131,6 +131,18 @@ export class Simulation {
   }
 
   /**
+   * Stands for synchronous work of `durationMs` in a node, and returns at once. Call it from the node's own code.
+   *
+   * The code that follows sees the node's clocks after the work, and its data leaves the node only then. The other nodes
+   * go on meanwhile. The node runs its overdue timers and reads its input after that code. Only clocks, connections and
+   * HTTP requests take the work into account, which covers all that a client uses.
+   */
+  blockLoop(name: NodeId, durationMs: number): void {
+    this.trace.note(name, `blocks its event loop for ${durationMs} ms`);
+    this.#world.node(name).blockLoop(durationMs);
+  }
+
+  /**
    * Crashes a node. Its timers never expire, and its disk can lose unsynced data. Its connections are reset. With
    * `silent`, the other ends are not notified, so their connections hang.
    *

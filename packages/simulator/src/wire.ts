@@ -85,8 +85,9 @@ export class Wire {
     const { delayMsMin, delayMsMax, bandwidthBytesPerSecond } = faults;
     const sendingMs = bandwidthBytesPerSecond > 0 ? (bytes / bandwidthBytesPerSecond) * 1000 : 0;
     const delayMs = between(random, delayMsMin, delayMsMax) + links.extraDelayMs(from, to);
+    const leavesMs = timeline.elapsedMs + world.node(from).aheadMs;
     // Do not let a segment arrive before the previous one.
-    this.#lastDueMs = Math.max(timeline.elapsedMs + delayMs, this.#lastDueMs) + sendingMs;
+    this.#lastDueMs = Math.max(leavesMs + delayMs, this.#lastDueMs) + sendingMs;
     const event = timeline.at(
       this.#lastDueMs,
       () => {
