@@ -4,7 +4,7 @@ import type { MessageMetadata } from "@pulsewire/protocol";
 import type { ConsumerOptions } from "./consuming/options/consumer-options.ts";
 import { TopicsPattern } from "./consuming/options/topics-pattern.ts";
 import type { ProducerMessage } from "./messages/producer-message.ts";
-import { SEALER, type SealedMessage } from "./producing/partition/send-frame.ts";
+import { COMPRESSION, SEALER, type SealedMessage } from "./producing/partition/send-frame.ts";
 
 export { FullClient } from "./client.ts";
 export { toPulsarError } from "./errors/errors.ts";
@@ -19,6 +19,7 @@ export function verbatim(message: ProducerMessage, metadata: Partial<MessageMeta
   const content = { encryptionParam: undefined, compression: undefined, ...metadata };
   return {
     [SEALER]: { largestSeal: seal, content, seal: (pieces) => pieces.map((bytes) => ({ bytes, seal })) },
+    [COMPRESSION]: "NONE",
     ...message,
   };
 }

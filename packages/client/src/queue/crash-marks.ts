@@ -58,7 +58,12 @@ export class CrashMarks implements Marks {
     try {
       // The view comes first, because a producer would create a missing topic without its compaction.
       view = await openTableView({ topic: this.#topic }, this.#openReader, core.runtime.clock, core.context.logger);
-      const options = { topic: this.#topic.name, initialSubscriptionName: undefined, schema: undefined };
+      const options = {
+        topic: this.#topic.name,
+        initialSubscriptionName: undefined,
+        schema: undefined,
+        chunkingEnabled: false,
+      };
       const access = { view, producer: await openLetterProducer(core, options, () => false) };
       this.#access = access;
       if (this.#isClosed) return await this.#release();

@@ -8,7 +8,7 @@ import { ChunkedEntry } from "./chunked-entry.ts";
 import type { Frame } from "./frame.ts";
 import type { PendingSend } from "./pending-send.ts";
 import type { ProducerWire } from "./producer-wire.ts";
-import { type ChunkPart, type FrameSource, frameHead, isCompressed, ownSealer } from "./send-frame.ts";
+import { type ChunkPart, COMPRESSION, compressionFor, type FrameSource, frameHead, ownSealer } from "./send-frame.ts";
 import type { SendQueue } from "./send-queue.ts";
 
 export interface EntryEncoderOptions {
@@ -39,8 +39,8 @@ export class EntryEncoder {
     const { source } = this.#options.wire;
     queue.push(send);
     try {
-      const isFinal = !isCompressed(send, source) || ownSealer(send)?.content !== undefined;
-      const body = isFinal ? send.payload : codec.compress(source.compression, send.payload);
+      send.compression = compressionFor(send, source);
+      const body = send.compression === "NONE" ? send.payload : codec.compress(send.compression, send.payload);
       if (isThenable(body)) this.#later(send, body);
       else this.#checkSize(send, body);
     } catch (error) {
@@ -58,8 +58,18 @@ export class EntryEncoder {
     body
       .then((bytes) => this.#checkSize(send, bytes))
       .catch((error) => {
-        if (send.state === "preparing") this.#options.queue.drop(send, toPulsarError(error));
+        if (send.state === "preparing") this.#compressionFailed(send, error);
       });
+  }
+
+  /** A page that forbids WebAssembly reads ZSTD but cannot write it. The application has not chosen a letter's codec. */
+  #compressionFailed(send: PendingSend, error: unknown): void {
+    const { codec, queue } = this.#options;
+    if (send.compression === "ZSTD" && COMPRESSION in (send.single ?? {})) {
+      send.compression = "ZLIB";
+      const compress = async (): Promise<Uint8Array> => codec.compress("ZLIB", send.payload);
+      this.#later(send, compress());
+    } else queue.drop(send, toPulsarError(error));
   }
 
   /**
@@ -72,8 +82,13 @@ export class EntryEncoder {
     const chunkBytes = this.#chunkBytes(send);
     // Split a large message into chunks. A batch cannot be split.
     if (chunkBytes !== undefined && body.length > chunkBytes) this.#encrypt(send, body, chunkBytes);
-    else if (body.length > maxMessageSize) this.#options.queue.drop(send, this.tooBig(body.length));
-    else this.#encrypt(send, body, body.length);
+    else if (body.length <= maxMessageSize) this.#encrypt(send, body, body.length);
+    else if (send.payload.length > maxMessageSize) this.#options.queue.drop(send, this.tooBig(body.length));
+    else {
+      // The compression has made the payload larger, and only the original fits.
+      send.compression = "NONE";
+      this.#checkSize(send, send.payload);
+    }
   }
 
   /** Returns the payload size of a chunk, or `undefined` if the entry must not be split. */

@@ -9,7 +9,7 @@ async function store(...all) {
   using send = vi.spyOn(KeptProducer.prototype, "send").mockResolvedValue(undefined);
   const lookup = { getSchema: async () => ({ type: "JSON" }) };
   const producers = new LetterProducers(vi.fn(), undefined, { runtime: memoryRuntime().runtime, lookup, pool: {} });
-  const owner = {};
+  const owner = { options: {} };
   for (const metadata of all) {
     const entry = { owner, encrypted: true, metadata: { encryptionKeys: [], properties: [], ...metadata } };
     await producers.send("dead", { topic: "t", entry }, { data: Uint8Array.of(1) });
