@@ -39,7 +39,7 @@ export class Copies {
       unsent.delete(copy);
     };
     while (unsent.size > 0) {
-      await sendAll(this.#cluster, way.topic, [...unsent.keys()], onSent).catch(async (error: { code?: string }) => {
+      await this.#sendAll(way.topic, [...unsent.keys()], onSent).catch(async (error: { code?: string }) => {
         // A retry topic misses the versions that no letter has had, so it can reject one that its source has accepted.
         const [first] = unsent.keys();
         if (error.code !== "IncompatibleSchema" || !first?.schema) throw error;
@@ -82,8 +82,17 @@ export class Copies {
       group.originals.set(copy.schema === null ? { ...copy, schema: await this.#schemas.of(letter) } : copy, letter);
     }
     for (const { to, originals } of groups.values()) {
-      await sendAll(this.#cluster, to, [...originals.keys()], (sent) => confirmed.push(originals.get(sent) as Letter));
+      await this.#sendAll(to, [...originals.keys()], (sent) => confirmed.push(originals.get(sent) as Letter));
     }
+  }
+
+  /** A job may have fitted only with its compression. ZSTD needs WebAssembly in a page, which the console's policy forbids. */
+  #sendAll(
+    topic: TopicRef,
+    copies: readonly OutgoingMessage[],
+    onSent: (copy: OutgoingMessage) => void,
+  ): Promise<string[]> {
+    return sendAll(this.#cluster, topic, copies, onSent, "document" in globalThis ? "ZLIB" : "ZSTD");
   }
 
   #copyOf(letter: Letter): OutgoingMessage {

@@ -1,9 +1,9 @@
-import type { ProducerMessage, SchemaInfo } from "@pulsewire/client";
+import type { ProducerMessage, ProducerOptions, SchemaInfo } from "@pulsewire/client";
 import type { StoredSchema } from "@pulsewire/client/admin";
 import { type AvroType, indentedJson, parseAvro, parseWrittenJson } from "@pulsewire/schemas";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
-import { isQueue } from "../topics/queues.ts";
+import { holdsJobs } from "../topics/queues.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
 import { isSendableEventTime } from "./event-time.ts";
 import { schemaInfoOf } from "./line-schema.ts";
@@ -32,22 +32,27 @@ export function mayNeedChunks({ data }: OutgoingMessage): boolean {
   return (data?.length ?? 0) > BATCHED_BYTES_MAX;
 }
 
+type Compression = NonNullable<ProducerOptions["compressionType"]>;
+
 /**
  * Sends messages in order. Resolves with their ids. Rejects if the topic does not accept one, after `onSent` has been
  * called for each message that the broker has confirmed.
+ * @param jobCompression Applies if a queue gets large jobs, which cannot have chunks.
  */
 export async function sendAll(
   cluster: Cluster,
   topic: TopicRef,
   messages: readonly OutgoingMessage[],
   onSent?: (message: OutgoingMessage) => void,
+  jobCompression: Compression = "NONE",
 ): Promise<string[]> {
   const ids: string[] = [];
   for (let start = 0; start < messages.length; start = ids.length) {
     const { schema } = messages[start] as OutgoingMessage;
     let end = start + 1;
     while (end < messages.length && messages[end]?.schema === schema) end++;
-    for (const id of await sendWith(cluster, topic, schema, messages.slice(start, end), onSent)) ids.push(id);
+    const alike = messages.slice(start, end);
+    for (const id of await sendWith(cluster, topic, schema, alike, onSent, jobCompression)) ids.push(id);
   }
   return ids;
 }
@@ -58,12 +63,13 @@ async function sendWith(
   info: OutgoingMessage["schema"],
   messages: readonly OutgoingMessage[],
   onSent: ((message: OutgoingMessage) => void) | undefined,
+  jobCompression: Compression,
 ): Promise<string[]> {
   const { autoProduceSchema, bytesSchema } = await import("@pulsewire/client");
   const { avroFormat } = await import("./avro-format.ts");
   const client = await cluster.client();
   // Pulsar can stop delivering if workers hold parts of a job.
-  const hasLargeJob = messages.some(mayNeedChunks) && (await isQueue(client, topic));
+  const hasLargeJob = messages.some(mayNeedChunks) && (await holdsJobs(client, topic));
   await using producer = await client.createProducer({
     topic: topic.name,
     schema:
@@ -76,6 +82,7 @@ async function sendWith(
     // A batch with several keys would go to a single Key_Shared consumer.
     batchingEnabled: false,
     chunkingEnabled: topic.isPersistent && !hasLargeJob,
+    compressionType: hasLargeJob ? jobCompression : "NONE",
   });
   const sending = messages.map(async (message) => {
     const { data, ...rest } = producerMessageOf(message);

@@ -1,6 +1,6 @@
 import type { MessageId, Producer, ProducerOptions, PulsarClient, Schema, SchemaInfo } from "@pulsewire/client";
 import type { Cluster } from "../cluster.ts";
-import { isQueue } from "../topics/queues.ts";
+import { holdsJobs } from "../topics/queues.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
 import { mayNeedChunks, type OutgoingMessage, producerMessageOf } from "./outgoing.ts";
 
@@ -43,7 +43,7 @@ export class TopicSender implements AsyncDisposable {
   /** Connects to a topic, which the broker can create for this. Rejects with a `PulsarError`. */
   static async open(cluster: Cluster, topic: TopicRef, routing: Routing = {}): Promise<TopicSender> {
     const client = await cluster.client();
-    const hasJobs = await isQueue(client, topic);
+    const hasJobs = await holdsJobs(client, topic);
     const { producer, latest } = await openWithLatest(client, {
       ...routing,
       topic: topic.name,
