@@ -93,6 +93,12 @@ export interface ClientRuntime {
    */
   captureContext?(): (run: () => void) => void;
   /**
+   * Calls back at each uncaught exception, before the application's handlers, and without changing what the process does.
+   * Calling the result ends the observation. Undefined in a browser.
+   * @internal
+   */
+  observeUncaught?(onUncaught: () => void): () => void;
+  /**
    * Observes the application's code in some consumers, which can change meanwhile. Calling the result ends the
    * observation. Only test clusters have this method.
    * @internal
