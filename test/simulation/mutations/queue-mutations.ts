@@ -15,17 +15,17 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
     "if (this.queue.length <= room) return;",
     "if (room >= 0) return;",
   ]),
-  defect("wait for a turn forever", "a free slot waits for a topic whose job another worker has taken", [
+  defect("prefer a topic forever", "a free slot waits for a topic whose job another worker has taken", [
     SLOTS,
-    "const TURN_MS = 100;",
-    "const TURN_MS = 10_000;",
+    "const PREFERENCE_MS = 100;",
+    "const PREFERENCE_MS = 10_000;",
   ]),
   defect("fetch ahead", "a busy worker fetches and returns the same job again and again", [
     SLOTS,
-    "this.#beginTurn(source.partition);",
+    "this.#prefer(source.partition);",
     "source.partition.permits.demand(1);",
   ]),
-  defect("take no turns", "one topic wins every race for a slot", [SLOTS, "this.#beginTurn(source.partition);", ""]),
+  defect("prefer no topic", "one topic wins every race for a slot", [SLOTS, "this.#prefer(source.partition);", ""]),
   defect("count returns", "a job that returns to the broker loses an attempt", [
     "consuming/engine/calls/loan-attempt.ts",
     "options.isQueue ? 0 :",

@@ -116,7 +116,7 @@ export class Crew {
     const releasedMs = Math.min(nowMs, untilMs);
     const restMs = releasedMs - sinceMs - (nowMs - releasedMs);
     if (delayed.size === 0 || restMs <= 0) return;
-    // The worker goes to the end of the line, so that queues with suspects take turns.
+    // The worker goes to the end of the line, so that queues with suspects alternate.
     if (this.members.delete(member)) this.members.add(member);
     this.#rest = { member, delayed, isWaiting: false, timer: this.#clock.setTimer(restMs, () => this.#endRest()) };
   }

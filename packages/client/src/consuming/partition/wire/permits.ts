@@ -21,7 +21,7 @@ const UNKNOWN_BYTES = 1024 * 1024;
 /** How much of the assumed size remains after a smaller entry. A larger one replaces it. */
 const SIZE_DECAY = 15 / 16;
 
-type PauseReason = "application" | "redelivery" | "turn";
+type PauseReason = "application" | "redelivery" | "preference";
 
 export interface PermitsOptions {
   readonly clock: Clock;
