@@ -27,9 +27,9 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("prefer no topic", "one topic wins every race for a slot", [SLOTS, "this.#prefer(source.partition);", ""]),
   defect("count returns", "a job that returns to the broker loses an attempt", [
-    "consuming/engine/calls/loan-attempt.ts",
-    "options.isQueue ? 0 :",
-    "options.isQueue ? this.message.redeliveryCount :",
+    "consuming/engine/loans/loans.ts",
+    " && !this.partition.options.isQueue) loan.failures",
+    ") loan.failures",
   ]),
   defect("trust the broker's delay", "a delayed job starts a second early", [
     "queue/open-worker.ts",

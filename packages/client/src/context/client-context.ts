@@ -36,6 +36,8 @@ export interface ClientContext {
   readonly service: CurrentService;
   /** Counts the payloads of messages that are not stored yet. */
   readonly memoryLimit: MemoryLimit;
+  /** The size of the retry and dead letters that are on their way. See `LetterWindow`. */
+  letterBytes: number;
   readonly spareBuffers: SpareBuffers | undefined;
   /** Counts payloads in receiver queues. Separate from `memoryLimit`, so that full queues never block producers. */
   readonly receiveMemory: MemoryLimit;

@@ -1,3 +1,4 @@
+import { within } from "../../../context/deadline.ts";
 import { TimeoutError } from "../../../errors/errors.ts";
 import type { Outage } from "../../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../../observability/attempt-observer.ts";
@@ -21,6 +22,9 @@ import { reportedOutage } from "../outages/outage-report.ts";
 import type { OwnTransactions } from "../settling/forwarding.ts";
 import { type MessageStates, statesOf } from "../settling/message-states.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "../way-in.ts";
+
+/** Maximum time in ms for which a job keeps its slot while its letter is on its way. */
+const LETTER_MS_MAX = 1000;
 
 /** The workers of an attempt. */
 export interface AttemptOwner {
@@ -112,13 +116,12 @@ export class LoanAttempt implements Attempt {
   }
 
   get attempt(): number {
-    // In a queue, only a stored retry letter counts, so that all workers agree on the number.
-    return (this.#states.partition.options.isQueue ? 0 : this.failures) + retriesOf(this.message) + 1;
+    return this.failures + retriesOf(this.message) + 1;
   }
 
   get isLastAttempt(): boolean {
     const { options } = this.#states.partition;
-    if (usesRetryTopic(this.#owner.work, options)) return !hasRetriesLeft(this.message);
+    if (usesRetryTopic(this.#owner.work, options)) return !hasRetriesLeft(this.message, this.failures);
     return this.attempt > (options.deadLetterPolicy?.maxRedeliverCount ?? Number.POSITIVE_INFINITY);
   }
 
@@ -239,7 +242,7 @@ export class LoanAttempt implements Attempt {
     const ordinary = hasBackoff ? "negativeAckRedeliveryBackoff" : "negativeAckRedeliveryDelayMs";
     const option = partition.options.isQueue ? "the queue" : ordinary;
     if (next.action === "reconsumeLater") {
-      return hasRetriesLeft(this.message)
+      return hasRetriesLeft(this.message, this.failures)
         ? { what: "next attempt", delayMs: next.reconsume.delayMs ?? 0, option }
         : undefined;
     }
@@ -358,12 +361,10 @@ export class LoanAttempt implements Attempt {
     return sent === UNCONFIRMED ? undefined : sent;
   }
 
-  /** Waits until the message is in the retry or dead-letter topic. If that fails, the message gets another attempt. */
+  /** Waits until the message is in the retry or dead-letter topic, or has failed because that topic has refused it. */
   async #stored(topic: "retry" | "dead-letter", store: () => Promise<void>): Promise<void> {
-    try {
-      await store();
-    } catch (error) {
-      this.observer.notStored(this.message, topic, error);
-    }
+    const stored = store().catch((error: unknown) => this.observer.notStored(this.message, topic, error));
+    const { partition, clock } = this.#states;
+    await (partition.options.isQueue ? within(clock, LETTER_MS_MAX, stored) : stored);
   }
 }

@@ -68,7 +68,7 @@ export class FailedMessages {
   }
 
   /** Counts the failure of an attempt. Returns the message if it is due at once, for `retry`. */
-  fail(loan: Loan, cause: FailureCause, delayMsMax: number = Number.POSITIVE_INFINITY): Loan[] {
+  fail(loan: Loan, cause: FailureCause, delayMsMax: number = Number.POSITIVE_INFINITY, delayMsMin = 0): Loan[] {
     const loans = this.#loans;
     const { options } = loans.partition;
     const { processor, message, place, detail } = loan;
@@ -76,7 +76,9 @@ export class FailedMessages {
     const counts = !detail?.isOutage;
     const waits =
       counts && detail?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
-    const delayMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
+    const delayMs = waits
+      ? Math.max(delayMsMin, Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax))
+      : 0;
     loans.endAttempt(loan, counts ? cause : "returned");
     if (counts) loan.failures++;
     loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, delayMs, detail };
@@ -202,6 +204,19 @@ export class FailedMessages {
     if (loan.stage !== "forwarding") this.#loans.enter(loan, "forwarding");
   }
 
+  /**
+   * Fails a message that is still being forwarded. A job then waits here for `dueMs`, the time of its retry letter. If its
+   * letter was a dead one, only the sending is repeated.
+   */
+  onLetterRefused(loan: Loan, dueMs?: number): void {
+    if (loan.stage !== "forwarding") return;
+    const { isQueue } = this.#loans.partition.options;
+    if (isQueue && (dueMs === undefined || failuresOf(loan) >= this.#loans.failuresMax))
+      loan.detail = { isFinal: true, reason: loan.detail?.reason };
+    const delayMs = isQueue ? Math.max(0, (dueMs ?? 0) - this.#nowMs()) : undefined;
+    this.retry(this.fail(loan, "negative", delayMs, delayMs));
+  }
+
   isExhausted(loan: Loan): boolean {
     if (loan.message === undefined || loan.failure === undefined || loan.failure.detail?.isOutage) return false;
     return loan.failure.detail?.isFinal === true || failuresOf(loan) > this.#loans.failuresMax;
@@ -228,8 +243,9 @@ export class FailedMessages {
     // The broker has sent the next delivery, or does so for an abort. It would count a request as another failure.
     const isDelivered = loan.isInProgress ? loan.isRepeated && loan.attempt === undefined : true;
     if (isDelivered || loan.pending !== undefined || this.isExhausted(loan)) return true;
-    // A non-durable subscription forgets the message with its connection. Another consumer would count an outage.
-    if (!comesAgain || (loan.failure?.detail?.isOutage && isShared)) return true;
+    // A non-durable subscription forgets the message with its connection. Another consumer would count an outage, and
+    // another worker would not know the attempt of a job.
+    if (!comesAgain || partition.options.isQueue || (loan.failure?.detail?.isOutage && isShared)) return true;
     // Such a broker never completes a batch whose parts the transactions of several consumers have acknowledged.
     if (keeper === undefined) return loan.managed !== undefined && loan.place.batchSize > 1 && partition.repeatsBatches;
     // The broker would deliver it after later messages of its key, or with all unacknowledged messages.
@@ -253,12 +269,9 @@ export class FailedMessages {
       if (loan.stage !== "forwarding") return;
       loans.settle(message);
       if (!loans.standings.isCurrent(loan)) return loans.enter(loan, "released");
-      this.wait(
-        loan,
-        "waiting",
-        Math.min(LETTER_MS_MAX, negativeAckDelayMs(loans.partition.options, loan.failures - 1)),
-      );
-      if (loan.failure?.keeper !== undefined || detail?.isFinal === true) return;
+      const { options } = loans.partition;
+      this.wait(loan, "waiting", Math.min(LETTER_MS_MAX, negativeAckDelayMs(options, failuresOf(loan) - 1)));
+      if (loan.failure?.keeper !== undefined || detail?.isFinal === true || options.isQueue) return;
       // Let the application try again, because the dead-letter topic may stay unavailable.
       Object.assign(loan, { failures: loans.failuresMax, message: undefined });
       this.#request([loan]);
@@ -334,8 +347,8 @@ export class FailedMessages {
   }
 }
 
-/** Returns the number of failed attempts. A kept message also counts those before it went through the retry topic. */
+/** Returns the number of failed attempts. A kept message or a job also counts those before it went through the retry topic. */
 function failuresOf({ failures, failure, processor, message }: Loan): number {
-  const isKept = (processor ?? failure?.keeper)?.keepsFailed === true;
+  const isKept = (processor ?? failure?.keeper)?.keepsFailed === true || message?.entry.owner.options.isQueue;
   return failures + (isKept && message !== undefined ? retriesOf(message) : 0);
 }

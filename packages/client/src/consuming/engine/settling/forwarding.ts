@@ -7,6 +7,8 @@ import type { FailureCause, Loan } from "../loans/loan.ts";
 import type { Loans } from "../loans/loans.ts";
 import { type FailedMessages, REASONS } from "./failed-messages.ts";
 
+type Send = (cause: LetterCause) => Promise<void>;
+
 /** Begins the transactions that a consumer needs itself. */
 export interface OwnTransactions {
   /** Calls `work` with a new transaction, and aborts it if `work` leaves it open. */
@@ -37,7 +39,8 @@ export class Forwarding {
   }
 
   reconsumeLater(message: ReceivedMessage, options: Required<ReconsumeOptions>, cumulative: boolean): Promise<void> {
-    return this.#forward(message, (cause) => this.#loans.parts.letters.sendRetry(message, cause, options), cumulative);
+    const send: Send = (cause) => this.#loans.parts.letters.sendRetry(message, cause, options);
+    return this.#forward(message, send, cumulative, options.delayMs);
   }
 
   /**
@@ -61,11 +64,11 @@ export class Forwarding {
     });
     return this.#remember(
       message,
-      ended.finally(() => this.#onNotStored(loan)),
+      ended.finally(() => states.failures.onLetterRefused(loan)),
     );
   }
 
-  #forward(message: ReceivedMessage, send: (cause: LetterCause) => Promise<void>, cumulative: boolean): Promise<void> {
+  #forward(message: ReceivedMessage, send: Send, cumulative: boolean, delayMs?: number): Promise<void> {
     const { standings } = this.#loans;
     switch (standings.verdictOn("letter", message)) {
       case "ignore":
@@ -77,7 +80,7 @@ export class Forwarding {
       case "copy":
         return this.#remember(message, send({ reason: REASONS.negative, attempts: 1 }));
       case "store":
-        return this.#remember(message, this.#store(message, send, cumulative));
+        return this.#remember(message, this.#store(message, send, cumulative, delayMs));
     }
   }
 
@@ -89,18 +92,18 @@ export class Forwarding {
     return result;
   }
 
-  async #store(
-    message: ReceivedMessage,
-    send: (cause: LetterCause) => Promise<void>,
-    cumulative: boolean,
-  ): Promise<void> {
+  async #store(message: ReceivedMessage, send: Send, cumulative: boolean, delayMs?: number): Promise<void> {
     const loans = this.#loans;
     const loan = loans.find(message) ?? loans.open(message, "application");
+    const { failures } = this.#states;
+    const dueMs = delayMs === undefined ? undefined : loans.parts.context.runtime.clock.monotonicMs() + delayMs;
+    // The letter stands for the attempt that has already failed.
+    if (loan.stage === "waiting" && !loan.failure?.detail?.isOutage) loan.failures--;
     try {
-      this.#states.failures.forward(loan);
+      failures.forward(loan);
       await send(letterCauseOf(loan));
     } catch (error) {
-      this.#onNotStored(loan);
+      failures.onLetterRefused(loan, dueMs);
       throw error;
     }
     // A seek can overtake the letter:
@@ -109,11 +112,6 @@ export class Forwarding {
     // 3. The letter is stored. An acknowledgement would now remove the new delivery, which has not been processed.
     if (loans.standings.is("rewound", message)) return;
     await (cumulative ? this.#states.acknowledgeCumulative(message) : loans.acknowledge(message));
-  }
-
-  #onNotStored(loan: Loan): void {
-    const { failures } = this.#states;
-    if (loan.stage === "forwarding") failures.retry(failures.fail(loan, "negative"));
   }
 }
 

@@ -1,4 +1,4 @@
-import type { UnsettledMessage } from "@pulsewire/runtime";
+import type { Clock, UnsettledMessage } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../coordinators/coordinated-transaction.ts";
 import { migratedError, takenBackError } from "../../../coordinators/transaction-checks.ts";
 import { type PulsarError, switchedError } from "../../../errors/errors.ts";
@@ -46,6 +46,7 @@ export class MessageStates implements MessageSink {
   /** See `engineOf`. */
   readonly engine: Engine;
   readonly hooks: ConsumerHooks;
+  readonly clock: Clock;
   readonly watch: SubscriptionWatch;
   readonly failures: FailedMessages;
   readonly standings: Standings;
@@ -71,6 +72,7 @@ export class MessageStates implements MessageSink {
     this.partition = queue.partition;
     this.engine = parts.engine;
     this.hooks = parts.hooks;
+    this.clock = parts.context.runtime.clock;
     this.#parts = parts;
     this.#loans = new Loans(queue, parts, (due) => this.failures.onDue(due));
     this.standings = this.#loans.standings;
@@ -116,7 +118,7 @@ export class MessageStates implements MessageSink {
 
   deliver(messages: readonly ReceivedMessage[]): void {
     const loans = this.#loans;
-    const { inbox, context } = this.#parts;
+    const { inbox } = this.#parts;
     const first = messages[0] as ReceivedMessage;
     this.oldCalls.onDelivered(messages);
     if (loans.isDraining) return;
@@ -139,7 +141,7 @@ export class MessageStates implements MessageSink {
     const isUnasked = isRepeated && this.partition.redelivery.followsAborts;
     const mayBeQueued = isUnasked || (loans.isShared && first.batchSize > 1);
     for (const queued of mayBeQueued ? inbox.messagesOf(first.entry) : []) this.#loanOf(queued);
-    const delayMs = delays ? remainingDelayMs(first, context.runtime.clock.now()) : 0;
+    const delayMs = delays ? remainingDelayMs(first, this.clock.now()) : 0;
     const fresh = messages.filter((message) => this.#admits(message, delayMs, dateMs));
     if (fresh.length > 0) loans.queue.deliver(fresh, isUnasked);
     if (fresh.length < messages.length) this.partition.skipped(messages.length - fresh.length);
