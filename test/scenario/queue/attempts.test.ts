@@ -56,13 +56,13 @@ describe("the attempts of a job", () => {
     expect((await read(RETRY)).map(({ properties }) => properties.DELAY_TIME)).toEqual(["3000", "3001"]);
   });
 
-  it("do not rise while no retry letter can be stored", async () => {
+  it("rise although no retry letter can be stored", async () => {
     const { t, work, send, pass } = await startQueue({ attempts: 3, retryDelayMs: 1000 });
     const { calls } = await work();
     await t.admin.topics.terminate(RETRY);
     await send("bad");
     await pass(1500);
-    expect(calls).toEqual(["bad", "bad"]);
+    expect(calls).toEqual(["bad", "bad#2"]);
   });
 
   it("end with a FinalError", async () => {

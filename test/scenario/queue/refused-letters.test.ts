@@ -117,19 +117,18 @@ describe("a job whose letter gets no answer", () => {
     }, PULSAR),
   );
 
-  it("keeps its slot once the waiting jobs fill a quarter of their topic's memory", () =>
+  it("waits outside the memory of sends once the letters fill a quarter of that", () =>
     simulated(async (scene) => {
       const { work, send } = await startRefusing(scene, { attempts: 1 });
       const receipts = scene.cluster.faults.holdReceipt({ topic: DEAD, count: 1000 });
-      // The topics of a queue share the memory, so a quarter of one share holds at most five jobs.
-      const { calls } = await work("worker", fail, {}, { memoryLimitBytes: 400_000 });
-      await send(...Array.from({ length: 20 }, () => "bad".padEnd(10_000)));
-      await scene.sleep(20_000);
-      expect(countOf(calls, "bad!")).toBeGreaterThanOrEqual(3);
-      expect(countOf(calls, "bad!")).toBeLessThanOrEqual(7);
+      const handle = ({ value }) => (value === "good" ? undefined : fail());
+      const { calls } = await work("worker", handle, {}, { memoryLimitBytes: 420_000 });
+      await send(...Array.from({ length: 20 }, () => "bad".padEnd(10_000)), "good");
+      await scene.sleep(22_000);
+      expect([countOf(calls, "bad!"), calls.at(-1), receipts.held]).toEqual([20, "good!", 10]);
 
       receipts.release();
       await scene.sleep(2000);
-      expect([calls.length, await scene.backlog("alerts", DEAD)]).toEqual([20, 20]);
+      expect([calls.length, await scene.backlog("alerts", DEAD)]).toEqual([21, 20]);
     }, PULSAR));
 });

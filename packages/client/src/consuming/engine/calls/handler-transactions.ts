@@ -74,7 +74,7 @@ export class HandlerTransactions {
       if (transaction.mayHaveDuplicates) return;
       // The broker has taken a message back during the call, and another consumer may have acknowledged it since. Acknowledging
       // it here would cause a conflict, which would count as a failure of all messages of this call.
-      if (!attempts.every(({ message }) => statesOf(message).mayTransact(message))) return;
+      if (attempts.some(({ message }) => statesOf(message).standings.verdictOn("transact", message) !== "join")) return;
       const open = attempts.filter(({ canSucceed }) => canSucceed).map(({ message }) => message);
       const lists = Map.groupBy(open, statesOf);
       await Promise.all(lists.entries().map(([states, messages]) => states.acknowledgeIn(transaction, messages)));

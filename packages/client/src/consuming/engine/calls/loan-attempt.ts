@@ -1,4 +1,3 @@
-import { within } from "../../../context/deadline.ts";
 import { TimeoutError } from "../../../errors/errors.ts";
 import type { Outage } from "../../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../../observability/attempt-observer.ts";
@@ -19,12 +18,9 @@ import type { Loan } from "../loans/loan.ts";
 import type { FailureStreak } from "../outages/failure-streak.ts";
 import type { OutageGate } from "../outages/outage-gate.ts";
 import { reportedOutage } from "../outages/outage-report.ts";
-import type { OwnTransactions } from "../settling/forwarding.ts";
+import { forward, forwardIn, type OwnTransactions } from "../settling/forwarding.ts";
 import { type MessageStates, statesOf } from "../settling/message-states.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "../way-in.ts";
-
-/** Maximum time in ms for which a job keeps its slot while its letter is on its way. */
-const LETTER_MS_MAX = 1000;
 
 /** The workers of an attempt. */
 export interface AttemptOwner {
@@ -328,7 +324,7 @@ export class LoanAttempt implements Attempt {
         if (this.#settler !== undefined) return void this.#settler.negativeAcknowledge();
         return void states.negativeAcknowledge(message, next.delayMsMax);
       case "deadLetter":
-        return this.#stored("dead-letter", () => states.forwarding.deadLetter(message));
+        return this.#stored("dead-letter", () => forward(message, undefined));
       case "reconsumeLater":
         return this.#stored("retry", () => this.#reconsume(resolveReconsume(next.reconsume)));
     }
@@ -339,8 +335,8 @@ export class LoanAttempt implements Attempt {
     const { transactions } = this.#owner;
     // A dead letter needs no transaction, because it gets no result.
     return transactions !== undefined && hasRetriesLeft(message)
-      ? this.#states.forwarding.reconsumeAtomically(this.#loan, message, options, transactions)
-      : this.#states.forwarding.reconsumeLater(message, options, false);
+      ? forwardIn(transactions, this.#loan, message, options)
+      : forward(message, options);
   }
 
   #state(): FailedAttempt["state"] {
@@ -363,8 +359,7 @@ export class LoanAttempt implements Attempt {
 
   /** Waits until the message is in the retry or dead-letter topic, or has failed because that topic has refused it. */
   async #stored(topic: "retry" | "dead-letter", store: () => Promise<void>): Promise<void> {
-    const stored = store().catch((error: unknown) => this.observer.notStored(this.message, topic, error));
-    const { partition, clock } = this.#states;
-    await (partition.options.isQueue ? within(clock, LETTER_MS_MAX, stored) : stored);
+    const stored = Promise.try(store).catch((error: unknown) => this.observer.notStored(this.message, topic, error));
+    await (this.#states.limitLetter?.(stored) ?? stored);
   }
 }

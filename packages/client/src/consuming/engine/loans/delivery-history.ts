@@ -12,8 +12,8 @@ type Failed = ChunkPlace & Pick<Loan, "failures" | "failure" | "redeliveries">;
 
 /** What a consumer remembers of one partition's messages after their loans have ended. It contains no payload. */
 export class DeliveryHistory {
-  #ledgerId = -1;
-  #entryId = -1;
+  /** The furthest entry that has arrived. */
+  readonly last: { ledgerId: number; entryId: number } = { ledgerId: -1, entryId: -1 };
   #acknowledged: BoundedMap<true> | undefined;
   /**
    * The ledger, entry and index of each acknowledgement that is not in `#acknowledged` yet. A transactional worker records every
@@ -28,15 +28,11 @@ export class DeliveryHistory {
     return this.#failed.size;
   }
 
-  get lastEntry(): ChunkPlace {
-    return { ledgerId: this.#ledgerId, entryId: this.#entryId };
-  }
-
   /** Records an entry. Returns whether it can have been delivered before. */
-  onEntry({ ledgerId, entryId }: AckPlace): boolean {
-    if (ledgerId < this.#ledgerId || (ledgerId === this.#ledgerId && entryId <= this.#entryId)) return true;
-    this.#ledgerId = ledgerId;
-    this.#entryId = entryId;
+  onEntry(entry: AckPlace): boolean {
+    if (compareEntries(entry, this.last) <= 0) return true;
+    this.last.ledgerId = entry.ledgerId;
+    this.last.entryId = entry.entryId;
     return false;
   }
 

@@ -140,10 +140,8 @@ export class Standings {
         const isLeft = own !== undefined && (own.place !== target || (own.stage === "released" && loans.canRedeliver));
         return isLeft && loans.find(target)?.awaitsDelay !== true;
       }
-      case "ended": {
-        const own = loanOf(target);
-        return own !== undefined && (own.isOver || own.place !== target);
-      }
+      case "ended":
+        return loanOf(target)?.isOver === true || (loanOf(target)?.place ?? target) !== target;
       case "failed":
         return this.#hasFailed(target) && !loans.table.isUnsettled(target) && !loans.table.get(target)?.isInProgress;
       case "open":

@@ -12,6 +12,7 @@ import { type ReconsumeOptions, resolveReconsume, retriesDisabled } from "../../
 import { isShared } from "../../options/subscription-type.ts";
 import { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import type { ConsumerHooks } from "../../subscription/consumer-hooks.ts";
+import { forward } from "./forwarding.ts";
 import type { MessageStates } from "./message-states.ts";
 
 /** A message to acknowledge, or its id. */
@@ -54,7 +55,6 @@ export class ConsumerAcknowledger {
   async reconsumeLater(message: Message<unknown>, options: ReconsumeOptions, cumulative: boolean): Promise<void> {
     const error = cumulative ? this.#cumulativeError() : undefined;
     if (error !== undefined) throw error;
-    const { statesOf } = this.#parts;
     if (this.#parts.options.retryPolicy === undefined) throw retriesDisabled();
     if (!(message instanceof ReceivedMessage)) {
       throw new InvalidConfigurationError(
@@ -62,7 +62,8 @@ export class ConsumerAcknowledger {
       );
     }
     const resolved = resolveReconsume(options);
-    await statesOf(message, "reconsumeLater").forwarding.reconsumeLater(message, resolved, cumulative);
+    this.#parts.statesOf(message, "reconsumeLater");
+    await forward(message, resolved, cumulative);
   }
 
   negativeAcknowledge(target: Target): void {

@@ -204,19 +204,6 @@ export class FailedMessages {
     if (loan.stage !== "forwarding") this.#loans.enter(loan, "forwarding");
   }
 
-  /**
-   * Fails a message that is still being forwarded. A job then waits here for `dueMs`, the time of its retry letter. If its
-   * letter was a dead one, only the sending is repeated.
-   */
-  onLetterRefused(loan: Loan, dueMs?: number): void {
-    if (loan.stage !== "forwarding") return;
-    const { isQueue } = this.#loans.partition.options;
-    if (isQueue && (dueMs === undefined || failuresOf(loan) >= this.#loans.failuresMax))
-      loan.detail = { isFinal: true, reason: loan.detail?.reason };
-    const delayMs = isQueue ? Math.max(0, (dueMs ?? 0) - this.#nowMs()) : undefined;
-    this.retry(this.fail(loan, "negative", delayMs, delayMs));
-  }
-
   isExhausted(loan: Loan): boolean {
     if (loan.message === undefined || loan.failure === undefined || loan.failure.detail?.isOutage) return false;
     return loan.failure.detail?.isFinal === true || failuresOf(loan) > this.#loans.failuresMax;

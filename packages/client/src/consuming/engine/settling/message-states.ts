@@ -1,4 +1,4 @@
-import type { Clock, UnsettledMessage } from "@pulsewire/runtime";
+import type { UnsettledMessage } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../coordinators/coordinated-transaction.ts";
 import { migratedError, takenBackError } from "../../../coordinators/transaction-checks.ts";
 import { type PulsarError, switchedError } from "../../../errors/errors.ts";
@@ -15,7 +15,6 @@ import type { Standings } from "../loans/standings.ts";
 import type { Engine, Reservation } from "../way-in.ts";
 import { DelayedMessages } from "./delayed-messages.ts";
 import { FailedMessages } from "./failed-messages.ts";
-import { Forwarding } from "./forwarding.ts";
 import { OldCalls } from "./old-calls.ts";
 import { RepeatedCalls } from "./repeated-calls.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
@@ -46,14 +45,14 @@ export class MessageStates implements MessageSink {
   /** See `engineOf`. */
   readonly engine: Engine;
   readonly hooks: ConsumerHooks;
-  readonly clock: Clock;
   readonly watch: SubscriptionWatch;
   readonly failures: FailedMessages;
   readonly standings: Standings;
-  readonly forwarding: Forwarding;
-  readonly oldCalls: OldCalls;
+  readonly loans: Loans;
+  /** Limits the time for which a failed call keeps its worker while its letter is on its way. Only a queue does so. */
+  declare readonly limitLetter?: (stored: Promise<void>) => Promise<unknown>;
   readonly #parts: MessageParts;
-  readonly #loans: Loans;
+  readonly #oldCalls: OldCalls;
   #members: TransactionMembers | undefined;
   readonly #repeatedCalls: RepeatedCalls;
   readonly #delayed: DelayedMessages;
@@ -72,55 +71,53 @@ export class MessageStates implements MessageSink {
     this.partition = queue.partition;
     this.engine = parts.engine;
     this.hooks = parts.hooks;
-    this.clock = parts.context.runtime.clock;
     this.#parts = parts;
-    this.#loans = new Loans(queue, parts, (due) => this.failures.onDue(due));
-    this.standings = this.#loans.standings;
-    this.#byId = this.#loans.canRedeliver && !this.#loans.comesAgain ? new WeakMap() : undefined;
-    this.watch = new SubscriptionWatch(this.#loans);
-    this.failures = new FailedMessages(this.#loans, this.watch);
-    this.forwarding = new Forwarding(this.#loans, this);
-    this.oldCalls = new OldCalls(this.#loans);
-    this.#repeatedCalls = new RepeatedCalls(this.#loans);
-    this.#delayed = new DelayedMessages(this.#loans);
+    this.loans = new Loans(queue, parts, (due) => this.failures.onDue(due));
+    this.standings = this.loans.standings;
+    this.#byId = this.loans.canRedeliver && !this.loans.comesAgain ? new WeakMap() : undefined;
+    this.watch = new SubscriptionWatch(this.loans);
+    this.failures = new FailedMessages(this.loans, this.watch);
+    this.#oldCalls = new OldCalls(this.loans);
+    this.#repeatedCalls = new RepeatedCalls(this.loans);
+    this.#delayed = new DelayedMessages(this.loans);
   }
 
-  protected get loans(): Loans {
-    return this.#loans;
+  get owesAcknowledgements(): boolean {
+    return this.#oldCalls.isOwing;
   }
 
   get unsettled(): number {
-    return this.#loans.table.unsettled;
+    return this.loans.table.unsettled;
   }
 
   get isDraining(): boolean {
-    return this.#loans.isDraining;
+    return this.loans.isDraining;
   }
 
   /** Lists the unsettled messages for a test cluster. */
   listUnsettled(): UnsettledMessage[] {
-    const { table, timesOut } = this.#loans;
+    const { table, timesOut } = this.loans;
     const { topic, options } = this.partition;
     return table.unsettledPlaces().map((place) => ({ ...place, topic, subscription: options.subscription, timesOut }));
   }
 
   /** The number of messages that wait for a worker. */
   get waiting(): number {
-    return this.#loans.table.all().filter((loan) => loan.awaitsWorker).length;
+    return this.loans.table.all().filter((loan) => loan.awaitsWorker).length;
   }
 
   /** Whether a letter is on its way, and its message could be acknowledged afterwards. */
   get isForwarding(): boolean {
-    return this.partition.connected && this.#loans.table.all().some(({ stage }) => stage === "forwarding");
+    return this.partition.connected && this.loans.table.all().some(({ stage }) => stage === "forwarding");
   }
 
   // ---- from the broker
 
   deliver(messages: readonly ReceivedMessage[]): void {
-    const loans = this.#loans;
-    const { inbox } = this.#parts;
+    const { loans } = this;
+    const { inbox, context } = this.#parts;
     const first = messages[0] as ReceivedMessage;
-    this.oldCalls.onDelivered(messages);
+    this.#oldCalls.onDelivered(messages);
     if (loans.isDraining) return;
     this.watch.onDelivered();
     this.#repeatedCalls.onDelivered(messages);
@@ -141,25 +138,25 @@ export class MessageStates implements MessageSink {
     const isUnasked = isRepeated && this.partition.redelivery.followsAborts;
     const mayBeQueued = isUnasked || (loans.isShared && first.batchSize > 1);
     for (const queued of mayBeQueued ? inbox.messagesOf(first.entry) : []) this.#loanOf(queued);
-    const delayMs = delays ? remainingDelayMs(first, this.clock.now()) : 0;
+    const delayMs = delays ? remainingDelayMs(first, context.runtime.clock.now()) : 0;
     const fresh = messages.filter((message) => this.#admits(message, delayMs, dateMs));
     if (fresh.length > 0) loans.queue.deliver(fresh, isUnasked);
     if (fresh.length < messages.length) this.partition.skipped(messages.length - fresh.length);
   }
 
   discard(picked: (message: ReceivedMessage) => boolean): number {
-    return this.#loans.releaseQueued(picked);
+    return this.loans.releaseQueued(picked);
   }
 
   queued(): Generator<ReceivedMessage> {
-    return this.#loans.queued();
+    return this.loans.queued();
   }
 
   onRedelivering(): void {
-    const loans = this.#loans;
+    const { loans } = this;
     if (loans.isShared) this.standings.onTakenBack();
     this.watch.reset();
-    this.oldCalls.onRedelivering();
+    this.#oldCalls.onRedelivering();
     loans.releaseHeld((loan) => (loans.comesAgain || loan.message === undefined) && !loans.rewinding.has(loan));
     for (const loan of loans.table.all()) {
       // After a reconnection, only its ack timeout can bring the message of a non-durable subscription back.
@@ -169,7 +166,7 @@ export class MessageStates implements MessageSink {
   }
 
   onLost(what: "activeRole" | "attachment" | "connection"): void {
-    const { partition, history, table, comesAgain } = this.#loans;
+    const { partition, history, table, comesAgain } = this.loans;
     this.#parts.changes.notify();
     history.forgetAcknowledged();
     if (!comesAgain) return;
@@ -179,12 +176,12 @@ export class MessageStates implements MessageSink {
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
     const isOrdered = this.#holdsBack && this.#processor?.orderedByKey === true;
     if (!isWorking || !isOrdered) return;
-    if (what === "activeRole") this.oldCalls.onInactive();
-    else this.oldCalls.onDetached(what === "attachment");
+    if (what === "activeRole") this.#oldCalls.onInactive();
+    else this.#oldCalls.onDetached(what === "attachment");
   }
 
   onMoved(): void {
-    const loans = this.#loans;
+    const { loans } = this;
     this.standings.onMoved();
     loans.table.settleUpTo();
     for (const loan of loans.table.all()) if (!loan.isOver) loans.enter(loan, "released");
@@ -193,7 +190,7 @@ export class MessageStates implements MessageSink {
     // 2. A seek releases all loans.
     // 3. The application acknowledges message 2 cumulatively, which must not include message 1.
     if (!this.#delayed.hasHeld) this.#passedUpTo = undefined;
-    this.oldCalls.onMoved();
+    this.#oldCalls.onMoved();
     this.#repeatedCalls.onEnded(false);
     this.#delayed.onMoved();
     loans.history = new DeliveryHistory();
@@ -202,16 +199,16 @@ export class MessageStates implements MessageSink {
 
   /** Nothing will settle the messages that the engine has, so a drain waits only for their calls. The application settles its own. */
   onRefused(): void {
-    const { table } = this.#loans;
+    const { table } = this.loans;
     for (const { attempt, stage, place } of table.all())
       if (attempt !== undefined || stage !== "application") table.settle(place);
   }
 
   onEnded(): void {
-    this.#loans.rewinding.clear();
-    this.#loans.timers.clear();
-    this.#loans.queue.onEnded();
-    for (const loan of this.#loans.table.all()) this.#loans.enter(loan, "released");
+    this.loans.rewinding.clear();
+    this.loans.timers.clear();
+    this.loans.queue.onEnded();
+    for (const loan of this.loans.table.all()) this.loans.enter(loan, "released");
     this.#parts.onPartitionEnded();
     this.#parts.changes.notify();
   }
@@ -223,8 +220,8 @@ export class MessageStates implements MessageSink {
    * when the consumer closes, because it would count a request as a failure. `finishesBatches` keeps the started batches.
    */
   drain(finishesBatches: boolean): void {
-    const loans = this.#loans;
-    if (!loans.isDraining) this.oldCalls.onDraining();
+    const { loans } = this;
+    if (!loans.isDraining) this.#oldCalls.onDraining();
     loans.queue.isDraining = true;
     const all = loans.table.all();
     this.failures.retry(all.filter((loan) => this.failures.isExhausted(loan)));
@@ -240,7 +237,7 @@ export class MessageStates implements MessageSink {
 
   /** Records a message that leaves the receiver queue for the application. */
   taken(message: ReceivedMessage): void {
-    const loans = this.#loans;
+    const { loans } = this;
     loans.queue.taken(message, this.#delayed.onTaken(message));
     this.#byId?.set(message.messageId, message);
     loans.unsettle(message);
@@ -259,13 +256,13 @@ export class MessageStates implements MessageSink {
       this.#parts.inbox.queue.unclaim(message);
       this.#resumeDelay(loan, "waiting");
       this.partition.skipped(1);
-    } else if (awaitsKey) this.#loans.enter(loan, "claimed");
+    } else if (awaitsKey) this.loans.enter(loan, "claimed");
     return loan;
   }
 
   /** Assigns a received message to a processor that starts it later. Releases the reservation if it cannot wait in it. */
   reserve(message: ReceivedMessage, processor: Processor, reservation: Reservation): void {
-    const loans = this.#loans;
+    const { loans } = this;
     if (!this.mayStart(message)) return void reservation.release();
     const found = (message.note as Loan | undefined) ?? loans.open(message, "application");
     // Several operators of a shared observable get the same delivery, and each of them processes it.
@@ -293,24 +290,18 @@ export class MessageStates implements MessageSink {
   mayStart(message: ReceivedMessage): boolean {
     const verdict = this.standings.verdictOn("start", message);
     if (verdict === "ignore") return false;
-    const isWanted = !this.#loans.isDraining || (message.batchSize > 1 && this.partition.repeatsBatches);
+    const isWanted = !this.loans.isDraining || (message.batchSize > 1 && this.partition.repeatsBatches);
     if (isWanted && verdict === "start") return true;
-    const loan = this.#loans.find(message);
-    if (loan === undefined && this.#loans.table.isUnsettled(message))
-      this.partition.observer.ended(message, "returned");
-    if (loan?.attempt === undefined) this.#loans.settle(message);
+    const loan = this.loans.find(message);
+    if (loan === undefined && this.loans.table.isUnsettled(message)) this.partition.observer.ended(message, "returned");
+    if (loan?.attempt === undefined) this.loans.settle(message);
     return false;
   }
 
   /** See `Engine`. */
   awaitsSettling(message: ReceivedMessage): boolean {
-    const { timesOut, table } = this.#loans;
+    const { timesOut, table } = this.loans;
     return !timesOut && table.isUnsettled(message) && this.standings.verdictOn("start", message) === "start";
-  }
-
-  /** Returns whether a transaction may still acknowledge a delivery. */
-  mayTransact(message: ReceivedMessage): boolean {
-    return this.standings.verdictOn("transact", message) === "join";
   }
 
   /** Lets a claimed or reserved message wait behind a failed or slow one, without taking the place of other keys' messages. */
@@ -318,9 +309,9 @@ export class MessageStates implements MessageSink {
     const message = loan.message as ReceivedMessage;
     const copy = message.again(message.redeliveryCount);
     if (loan.stage === "reserved") this.#parts.inbox.onReturned(copy);
-    this.#loans.unqueue(loan);
+    this.loans.unqueue(loan);
     loan.link(copy);
-    this.#loans.enter(loan, "ready");
+    this.loans.enter(loan, "ready");
   }
 
   /** Starts an attempt for a message of a processor. Returns the message that the application receives. */
@@ -336,8 +327,8 @@ export class MessageStates implements MessageSink {
     if (stage === "queued" || stage === "claimed") return inbox.queue.takeClaimed(message);
     message.entry.started.count++;
     loan.pending = undefined;
-    this.#loans.unsettle(message);
-    this.#loans.enter(loan, "application");
+    this.loans.unsettle(message);
+    this.loans.enter(loan, "application");
     if (stage === "reserved") return message;
     this.partition.observer.started(message);
     return inbox.consumed(message);
@@ -350,7 +341,7 @@ export class MessageStates implements MessageSink {
       this.standings.timedOut.delete(attempt);
       return;
     }
-    const loans = this.#loans;
+    const { loans } = this;
     loan.attempt = undefined;
     if (loan.stage === "aborted") this.failures.retry(this.failures.fail(loan, (loan.pending as Pending).cause));
     else if (loan.stage === "application" && !loans.timers.has(loan)) {
@@ -363,7 +354,7 @@ export class MessageStates implements MessageSink {
 
   /** Returns unprocessed messages to the receiver queue. Skips those that the broker delivers again anyway. */
   putBack(messages: readonly ReceivedMessage[]): void {
-    const loans = this.#loans;
+    const { loans } = this;
     const open = messages.filter((message) =>
       message.note ? this.standings.verdictOn("giveBack", message) === "requeue" : this.mayStart(message),
     );
@@ -374,22 +365,22 @@ export class MessageStates implements MessageSink {
 
   /** Stops the ack timeout of a message while an operator keeps it waiting, or starts it again. */
   pauseTimeout(message: ReceivedMessage, isPaused: boolean): void {
-    const loan = this.#loans.find(message);
+    const loan = this.loans.find(message);
     if (loan?.stage !== "application" || loan.place !== message) return;
-    if (isPaused) this.#loans.timers.delete(loan);
-    else this.#loans.startTimeout(loan);
+    if (isPaused) this.loans.timers.delete(loan);
+    else this.loans.startTimeout(loan);
   }
 
   /** Lets a consumer close although the application has a message. Returns whether the message was unsettled. */
   abandon(place: AckPlace): boolean {
-    const isUnsettled = this.#loans.table.isUnsettled(place);
-    this.#loans.settle(place);
+    const isUnsettled = this.loans.table.isUnsettled(place);
+    this.loans.settle(place);
     return isUnsettled;
   }
 
   /** Ends the loan of a running attempt. */
   cutOff(loan: Loan): void {
-    if (!loan.isOver) this.#loans.enter(loan, "released");
+    if (!loan.isOver) this.loans.enter(loan, "released");
   }
 
   // ---- from the application
@@ -405,7 +396,7 @@ export class MessageStates implements MessageSink {
    * earlier one would outlive an abort, or make the abort fail messages that have not failed.
    */
   acknowledgesLater(target: AckPlace, transaction: CoordinatedTransaction | undefined): boolean {
-    const managed = this.#isManaging ? this.#loans.find(target)?.managed : undefined;
+    const managed = this.#isManaging ? this.loans.find(target)?.managed : undefined;
     return managed?.state === "OPEN" && (transaction ?? managed) === managed;
   }
 
@@ -414,19 +405,19 @@ export class MessageStates implements MessageSink {
     if (withheld !== undefined) return withheld;
     this.#repeatedCalls.onAcknowledged(target);
     this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
-    return this.#loans.acknowledge(target);
+    return this.loans.acknowledge(target);
   }
 
   /** Returns the result of an acknowledgement that must not be sent, or else `undefined`. */
   #withhold(target: AckPlace): Promise<void> | undefined {
-    const loans = this.#loans;
+    const { loans } = this;
     const verdict = this.standings.verdictOn("ack", target);
     if (verdict === "send") return undefined;
     if (verdict === "discard") return this.partition.dropOldAcknowledgement();
     const delivery = this.standings.deliveryOf(target) as ReceivedMessage;
     if (verdict === "defer") {
       // The history acknowledges the next delivery of the message without a call.
-      this.oldCalls.onDeferred(delivery, placeKey(delivery));
+      this.#oldCalls.onDeferred(delivery, placeKey(delivery));
       this.partition.observer.acknowledged(delivery, false);
       loans.acknowledged(delivery, loans.find(delivery));
       return this.partition.acks.notSent();
@@ -447,7 +438,7 @@ export class MessageStates implements MessageSink {
     const covered = this.#coveredOneByOne(place);
     if (covered !== undefined) return Promise.all(covered.map((one) => this.acknowledge(one))).then(() => undefined);
     const sent = acknowledger.acknowledgeCumulative(place);
-    this.#loans.acknowledgedUpTo(place);
+    this.loans.acknowledgedUpTo(place);
     return sent;
   }
 
@@ -475,13 +466,13 @@ export class MessageStates implements MessageSink {
     const refusal = this.#decideIn(target);
     if (refusal !== undefined) return transaction.fail(refusal);
     const covered = this.#coveredOneByOne(this.partition.delivered.complete(target));
-    const open = covered?.filter((one) => this.#loans.find(one)?.stage !== "transaction");
+    const open = covered?.filter((one) => this.loans.find(one)?.stage !== "transaction");
     const pending: Pending = { transaction, cumulative: open === undefined, rewinds: true, cause: "aborted" };
     await this.#membersOf(transaction).acknowledgeIn(open ?? [target], pending);
   }
 
   #membersOf({ membersClass }: CoordinatedTransaction): TransactionMembers {
-    this.#members ??= new (membersClass as typeof TransactionMembers)(this.#loans, this.failures);
+    this.#members ??= new (membersClass as typeof TransactionMembers)(this.loans, this.failures);
     return this.#members;
   }
 
@@ -491,7 +482,7 @@ export class MessageStates implements MessageSink {
     const verdict = this.standings.verdictOn("transact", target);
     if (verdict === "switched") return isMigrated ? migratedError(topic) : switchedError();
     if (verdict === "conflict") {
-      if (this.#loans.find(target)?.attempt === undefined) this.#loans.settle(target);
+      if (this.loans.find(target)?.attempt === undefined) this.loans.settle(target);
       return takenBackError(topic);
     }
     this.standings.onDecided(delivered.complete(target));
@@ -502,7 +493,7 @@ export class MessageStates implements MessageSink {
   /** Fails the current attempt of a message, once. `delayMsMax` shortens the delay before the next one. */
   negativeAcknowledge(given: AckPlace, delayMsMax?: number): void {
     const target = this.#byId?.get(given) ?? given;
-    const loans = this.#loans;
+    const { loans } = this;
     const place = this.partition.delivered.complete(target);
     const isMessage = target instanceof ReceivedMessage;
     const verdict = this.standings.verdictOn("fail", target);
@@ -520,7 +511,7 @@ export class MessageStates implements MessageSink {
 
   /** Requests all unacknowledged messages. The broker counts this as a failure of those that the application has. */
   redeliverUnacknowledged(): void {
-    const loans = this.#loans;
+    const { loans } = this;
     const { table, isShared, comesAgain, failuresMax } = loans;
     // A request for everything would also bring the messages in the receiver queue nearer to the dead-letter topic.
     const isCounted = comesAgain && Number.isFinite(failuresMax);
@@ -542,9 +533,14 @@ export class MessageStates implements MessageSink {
     if (isCounted || !comesAgain) this.failures.retry(due);
   }
 
+  /** Fails a message that is still being forwarded. `dueMs` is the monotonic time of a retry letter's next attempt. */
+  onLetterRefused(loan: Loan, _dueMs?: number): void {
+    if (loan.stage === "forwarding") this.failures.retry(this.failures.fail(loan, "negative"));
+  }
+
   /** Returns whether a delivery goes to the receiver queue. Rejects duplicates, and holds a message that is not due. */
   #admits(message: ReceivedMessage, delayMs: number, dateMs: number | undefined): boolean {
-    const loans = this.#loans;
+    const { loans } = this;
     this.standings.onDeliveredAgain(message);
     if (loans.history.isAcknowledged(message)) {
       this.partition.acknowledger.repeat(message);
@@ -593,7 +589,7 @@ export class MessageStates implements MessageSink {
 
   /** Returns the loan of a message in the receiver queue, and opens it if necessary. */
   #loanOf(message: ReceivedMessage): Loan {
-    return (message.note as Loan | undefined) ?? this.#loans.open(message, "queued");
+    return (message.note as Loan | undefined) ?? this.loans.open(message, "queued");
   }
 
   get #isHolding(): boolean {
@@ -613,7 +609,7 @@ export class MessageStates implements MessageSink {
    * the application has yet to get or to finish. A drain or a lost connection releases held messages, so their loans prove nothing.
    */
   #coveredOneByOne(place: AckPlace): AckPlace[] | undefined {
-    const { table, timers, scheduled } = this.#loans;
+    const { table, timers, scheduled } = this.loans;
     const isBefore = (one: AckPlace): boolean => comparePlaces(one, place) < 0;
     // A stored id can be ahead of the receiver queue. Only a delay must keep such messages out, unless keys are held back.
     const isPlain = ({ entry, note }: ReceivedMessage): boolean =>

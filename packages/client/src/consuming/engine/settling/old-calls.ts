@@ -1,18 +1,13 @@
-import { ignoreFailure } from "@pulsewire/runtime";
-import { type Deadline, within } from "../../../context/deadline.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { compareEntries, comparePlaces, entryKey, placeKey } from "../../partition/entries/places.ts";
 import { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { laneKeyOf } from "../../subscription/letters/returned-letter.ts";
 import type { Loans } from "../loans/loans.ts";
-import type { Standings } from "../loans/standings.ts";
 
 /** Maximum number of deliveries to look through for the entries of unsent acknowledgements. Later ones are repeated. */
 const DELIVERIES_MAX = 10_000;
 /** Time in ms after subscribing within which a broker repeats a message, unless it gives that to another consumer. */
 const REPEATS_MS = 2000;
-/** How a drain fetches the messages that it must still acknowledge: the permits at a time, and the time limit in ms. */
-const FETCH = { permits: 100, limitMs: 10_000 };
 
 /**
  * Decides about the acknowledgements of calls that have outlived their attachment, for a consumer that keeps the order of keys.
@@ -29,7 +24,6 @@ const FETCH = { permits: 100, limitMs: 10_000 };
  */
 export class OldCalls {
   readonly #loans: Loans;
-  readonly #standings: Standings;
   /** The entries whose acknowledgements were unsent, and the keys that other messages have started again since. */
   #unsent: { readonly entries: Set<string>; readonly keys: Set<string | undefined>; deliveries: number } | undefined;
   /** The keys of the messages and entries whose acknowledgements wait for their next delivery, and the last of them. */
@@ -39,31 +33,16 @@ export class OldCalls {
 
   constructor(loans: Loans) {
     this.#loans = loans;
-    this.#standings = loans.standings;
+  }
+
+  get isOwing(): boolean {
+    return this.#owed !== undefined;
   }
 
   /** Called before a drain. If the broker has had its chance to repeat a message, another consumer has got that. */
   onDraining(): void {
     const { connected, exhausted } = this.#loans.partition;
     if (connected && !exhausted && this.#nowMs() - this.#startedMs >= REPEATS_MS) this.#owed = undefined;
-  }
-
-  /**
-   * Fetches until the messages with waiting acknowledgements have come again. Call it after the last call of a drain,
-   * because other consumers cannot get what it fetches. Silence proves nothing, so it leaves them unacknowledged.
-   */
-  async fetchOwed(deadline: Deadline): Promise<void> {
-    const { partition, parts } = this.#loans;
-    const untilMs = this.#nowMs() + FETCH.limitMs;
-    while (this.#owed && partition.isLive && !partition.acks.hasDropped && !deadline.isPassed) {
-      const leftMs = untilMs - this.#nowMs();
-      if (leftMs <= 0) break;
-      const { connected, permits } = partition;
-      if (connected && permits.exhausted) permits.ensure(FETCH.permits);
-      const next = deadline.wait(connected ? parts.changes.next() : partition.whenAttached().catch(ignoreFailure));
-      if (!(await within(parts.context.runtime.clock, connected ? Math.min(REPEATS_MS, leftMs) : leftMs, next))) break;
-    }
-    this.#giveUp();
   }
 
   onRedelivering(): void {
@@ -81,7 +60,7 @@ export class OldCalls {
     const { partition, table } = this.#loans;
     const { acks } = partition;
     const unsent = acks.unsentEntries;
-    this.#standings.undecided.clear();
+    this.#loans.standings.undecided.clear();
     this.#unsent = undefined;
     if (acks.dropAfterLoss(isOrderly && unsent !== undefined) || unsent === undefined) {
       this.#dropAll();
@@ -96,20 +75,20 @@ export class OldCalls {
       if (attempt === undefined || !(place instanceof ReceivedMessage)) continue;
       const key = laneKeyOf(place);
       if (key === undefined) continue;
-      this.#standings.undecided.getOrInsert(key, []).push(place);
+      this.#loans.standings.undecided.getOrInsert(key, []).push(place);
     }
   }
 
   /** Called after a seek of this consumer, which needs no further proof of a rewind. */
   onMoved(): void {
-    for (const messages of this.#standings.undecided.values()) this.#onRewound(messages);
-    this.#standings.undecided.clear();
+    for (const messages of this.#loans.standings.undecided.values()) this.#onRewound(messages);
+    this.#loans.standings.undecided.clear();
     this.#unsent = undefined;
     this.#giveUp();
   }
 
   onDelivered(messages: readonly ReceivedMessage[]): void {
-    if (this.#standings.undecided.size > 0 || this.#unsent !== undefined) this.#decide(messages);
+    if (this.#loans.standings.undecided.size > 0 || this.#unsent !== undefined) this.#decide(messages);
     if (this.#owed !== undefined) this.#settleOwed(messages, this.#owed.places, this.#owed.last);
   }
 
@@ -120,8 +99,8 @@ export class OldCalls {
         continue;
       }
       const key = laneKeyOf(message) as string;
-      const waiting = this.#standings.undecided.get(key);
-      this.#standings.undecided.delete(key);
+      const waiting = this.#loans.standings.undecided.get(key);
+      this.#loans.standings.undecided.delete(key);
       if (waiting?.every((one) => comparePlaces(message, one) < 0) === true) this.#onRewound(waiting);
     }
   }
@@ -136,7 +115,7 @@ export class OldCalls {
 
   /** Acknowledges the owed messages of an entry during a drain. Otherwise, the consumer does that when it admits them. */
   #settleOwed(messages: readonly ReceivedMessage[], places: Set<string>, last: ChunkPlace): void {
-    const { partition, history, isDraining, parts } = this.#loans;
+    const { partition, history, isDraining, isShared, parts } = this.#loans;
     const first = messages[0] as ReceivedMessage;
     const isWhole = (first.chunks ?? [first]).filter((entry) => places.delete(entryKey(entry))).length > 0;
     const owed = messages.filter((message) => places.delete(placeKey(message)) || isWhole);
@@ -145,7 +124,8 @@ export class OldCalls {
     const isPart = owed.length > 0 && owed.length < messages.length && partition.repeatsBatches;
     if (isPart || finished.length < owed.length) void partition.acks.drop();
     if (places.size === 0) this.#owed = undefined;
-    else if (compareEntries(first, last) >= 0) this.#giveUp();
+    // A Key_Shared broker can still deliver a message behind later ones of other keys.
+    else if (compareEntries(first, last) >= 0 && !(isDraining && isShared)) this.#giveUp();
     if (isDraining) parts.changes.notify();
   }
 
@@ -172,13 +152,13 @@ export class OldCalls {
 
   #dropAll(): void {
     this.#unsent = undefined;
-    this.#standings.outOfOrder = new WeakMap();
-    this.#standings.before.outOfOrder = this.#loans.partition.generation;
+    this.#loans.standings.outOfOrder = new WeakMap();
+    this.#loans.standings.before.outOfOrder = this.#loans.partition.generation;
   }
 
   #onRewound(messages: readonly ReceivedMessage[]): void {
     for (const message of messages) {
-      this.#standings.outOfOrder.set(message, true);
+      this.#loans.standings.outOfOrder.set(message, true);
       if (this.#owed?.places.has(placeKey(message))) void this.#loans.partition.acks.drop();
       this.#loans.history.forgetAcknowledgement(message);
     }

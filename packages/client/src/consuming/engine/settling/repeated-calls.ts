@@ -43,7 +43,7 @@ export class RepeatedCalls {
   onEnded(isConnectionLost: boolean): void {
     const { parts, partition, history } = this.#loans;
     const standstills = isConnectionLost ? parts.loopWatch.onConnectionLost(partition.topic) : this.#standstills;
-    this.#upTo = standstills > this.#standstills ? history.lastEntry : undefined;
+    this.#upTo = standstills > this.#standstills ? { ...history.last } : undefined;
     this.#standstills = standstills;
     const isUnproven = ({ finished }: Repeat): boolean =>
       finished?.connection === undefined || finished.position >= finished.connection.provenBytes;

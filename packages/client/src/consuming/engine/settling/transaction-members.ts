@@ -26,17 +26,12 @@ export class TransactionMembers {
     this.#acks = new TransactionAcks(loans.partition.acknowledger.wire);
   }
 
-  /** Changes whenever the broker takes all messages back. */
-  get #lentFrom(): number {
-    return this.#loans.standings.before.takenBack;
-  }
-
   /** Acknowledges messages as one operation of their transaction. Rejects with the first error. */
   async acknowledgeIn(targets: readonly AckPlace[], pending: Pending): Promise<void> {
     if (targets.length === 0) return;
     const { acknowledger, delivered, topic, options } = this.#loans.partition;
     const { transaction, cumulative } = pending;
-    const lentFrom = this.#lentFrom;
+    const lentFrom = this.#loans.standings.before.takenBack;
     const members = targets.map((target): Member => {
       const place = delivered.complete(target);
       return { place, loan: this.#join(isDelivery(target) ? target : place, pending) };
@@ -54,7 +49,7 @@ export class TransactionMembers {
         // 1. This consumer sends the acknowledgement, and loses its attachment.
         // 2. The broker gives the messages to another consumer, which acknowledges them in its own transaction.
         // 3. Pulsar may accept both acknowledgements, and both transactions would commit a result.
-        const takenBack = this.#lentFrom === lentFrom ? undefined : takenBackError(topic);
+        const takenBack = this.#loans.standings.before.takenBack === lentFrom ? undefined : takenBackError(topic);
         for (const { place, loan } of members) {
           if (errors.has(place)) continue;
           if (takenBack !== undefined) {
@@ -98,7 +93,7 @@ export class TransactionMembers {
     const loan = found ?? loans.open(target, "application");
     if (found === undefined && isDelivery(target)) loan.generation = target.entry.generation;
     if (!this.#members.has(transaction) && transaction.state === "OPEN") {
-      const lentFrom = this.#lentFrom;
+      const lentFrom = this.#loans.standings.before.takenBack;
       this.#members.set(transaction, []);
       transaction.onEnd((outcome) => this.#onEnd(transaction, outcome, lentFrom));
     }
@@ -138,7 +133,7 @@ export class TransactionMembers {
         continue;
       }
       // When Pulsar loads a topic, it forgets all acknowledgements of a request if one of their messages has expired.
-      if (!pending.cumulative && lentFrom !== this.#lentFrom) acknowledger.repeat(place);
+      if (!pending.cumulative && lentFrom !== this.#loans.standings.before.takenBack) acknowledger.repeat(place);
       else acknowledger.onCommitted(place, pending.cumulative);
       if (pending.cumulative) this.#loans.acknowledgedUpTo(place);
       else this.#loans.acknowledged(place, loan);

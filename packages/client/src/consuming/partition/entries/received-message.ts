@@ -24,6 +24,8 @@ import type { ValueReader } from "./value-reader.ts";
 export interface MessageSink {
   /** The number of messages that the application has received but not settled. */
   readonly unsettled: number;
+  /** Whether finished messages can be acknowledged only at their next delivery. */
+  readonly owesAcknowledgements?: boolean;
   /** Drops the messages that the application has not started. `finishesBatches` keeps the started batches. */
   drain(finishesBatches: boolean): void;
   /** Accepts the messages of one entry. */

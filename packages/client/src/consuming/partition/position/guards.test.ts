@@ -500,7 +500,8 @@ describe("a durable consumer", () => {
     ["Earliest Earliest Latest", { ledgers: { 3: 0 }, refuses: MISSING }, 2],
     ["Earliest Earliest Latest", { ledgers: { 5: 1 }, metadata: RECENT }, 4],
   ])("lets one partition ask for the others, which start at %s (%#)", async (positions, content, looks) => {
-    const f = await consuming({ partitions: 3, ...SHARED });
+    // A Shared consumer would also check each partition for which it repeats acknowledgements.
+    const f = await consuming({ partitions: 3, type: "Key_Shared" });
     expect([await f.returnTo(content), f.topic.looks]).toEqual([positions, looks]);
   });
 
