@@ -68,9 +68,19 @@ export function* keysEndWithNewest(history: WorkerHistory, allows: Allows): Iter
       ({ job, writtenMs }) => job.key === key && job.id > last.job.id && writtenMs < NEVER,
     );
     if (newer === undefined || mayOverwrite(history, last, newer, allows)) continue;
+    if (repeatsBeforeCommits(history, last) && allows("committedIsNotRepeated")) continue;
     const text = `${key} ends with job ${last.job.id} instead of job ${newer.job.id}`;
     yield { text, jobs: [last.job, newer.job], atMs: last.writtenMs };
   }
+}
+
+/** Returns whether a job returns after a plain acknowledgement, and transactions have acknowledged all later ones of its key. */
+function repeatsBeforeCommits({ attempts }: WorkerHistory, { job, copy }: Attempt): boolean {
+  const writes = attempts.filter((one) => one.job.key === job.key && one.writtenMs < NEVER);
+  const isRepeated = writes.some(
+    (one) => one.job === job && one.copy.attachment !== copy.attachment && !isTransactional(one),
+  );
+  return isRepeated && writes.every((one) => one.job.id <= job.id || isTransactional(one));
 }
 
 /** A worker that repeats a job also repeats the later ones of its key, which could have been the last. */
