@@ -66,6 +66,8 @@ export interface Outcome {
   readonly away: Letters | undefined;
   /** What has happened to the other cluster's message with the same id. */
   readonly namesake: { readonly calls: number; readonly dead: number } | undefined;
+  /** Whether the second verb has acknowledged the other cluster's message. */
+  readonly isRemovedAway: boolean;
   /** The number of retry letters before a seek or a failover. */
   readonly earlyLetters: number;
   /** The backlog at the end, except that of a cluster which the worker has left for its replica. */
@@ -75,12 +77,18 @@ export interface Outcome {
   readonly errors: readonly string[];
 }
 
+function fail(): never {
+  throw new Error("a later call fails");
+}
+
 /** A consumer whose first call waits for the verbs. */
 class Worker {
   readonly client: PulsarClient;
   readonly calls: string[] = [];
   readonly results: string[] = [];
   readonly #call = Promise.withResolvers<void>();
+  readonly #finished = Promise.withResolvers<void>();
+  #hasSwitched = false;
   #control!: ServiceUrlControl;
   #message!: Message<string>;
   consumer!: Consumer<string>;
@@ -101,14 +109,18 @@ class Worker {
 
   run(): Promise<void> {
     const handler = (message: Message<string>): Promise<void> => {
-      if (this.calls.push(message.value) > 1) throw new Error("a later call fails");
-      this.#message = message;
-      return this.#call.promise;
+      if (this.calls.push(message.value) === 1) {
+        this.#message = message;
+        return this.#call.promise;
+      }
+      // The other cluster's message stays unacknowledged during the second verb, so that a stray acknowledgement shows.
+      return this.#hasSwitched ? this.#finished.promise.then(fail) : fail();
     };
     return this.consumer.run(handler, { concurrency: 3, handlerTimeoutMs: HANDLER_TIMEOUT_MS });
   }
 
   switchTo({ cluster }: Site): void {
+    this.#hasSwitched = true;
     this.#control.switchTo({ serviceUrl: cluster.serviceUrl });
   }
 
@@ -126,6 +138,7 @@ class Worker {
 
   /** Lets the first call return, unless a verb has ended it. */
   finish(): void {
+    this.#finished.resolve();
     this.#call.resolve();
   }
 
@@ -188,6 +201,7 @@ async function playIn(simulation: Simulation, cell: Cell, errors: string[]): Pro
   second ??= await worker.prepare(cell.second);
   second();
   await pass(PAUSE_MS);
+  const isRemovedAway = (await away?.backlog([TOPIC])) === 0;
   worker.finish();
   await pass(REST_MS);
   if (event === "failover") {
@@ -207,6 +221,7 @@ async function playIn(simulation: Simulation, cell: Cell, errors: string[]): Pro
       event === "failover"
         ? { calls: countOf(NAMESAKE, worker.calls), dead: (await lettersOf(away as Site, NAMESAKE)).dead }
         : undefined,
+    isRemovedAway,
     earlyLetters,
     backlog,
     drained: (await worker.consumer.close({ drain: true, timeoutMs: 1500 })).drained,

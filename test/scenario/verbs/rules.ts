@@ -65,6 +65,7 @@ export function brokenRules(cell: Cell, outcome: Outcome): string[] {
   }
   if (namesake !== undefined && (namesake.calls !== ATTEMPTS || namesake.dead !== 1))
     broken.push(`the message with the same id has ${namesake.calls} calls and ${namesake.dead} dead letters`);
+  if (outcome.isRemovedAway) broken.push("a verb acknowledges a message of the other cluster");
   if (results.includes("pending")) broken.push("a verb does not end");
   if (backlog > 0) broken.push(`${backlog} entries stay in the backlog`);
   if (!drained) broken.push("the consumer does not drain");

@@ -8,6 +8,7 @@ const SAMPLE: readonly [Cell["consumer"], Cell["first"], Cell["event"], Cell["se
   ["queue", "reconsumeLater", "nothing", "throw"],
   ["queue", "none", "timeout", "reconsumeLater"],
   ["queue", "return", "seek", "reconsumeLater"],
+  ["queue", "return", "failover", "negativeAcknowledge"],
   ["Shared with retryEnable", "acknowledge", "pause", "negativeAcknowledge"],
   ["Shared with retryEnable", "negativeAcknowledge", "failover", "acknowledge"],
   ["Key_Shared", "throw", "unload", "transaction"],

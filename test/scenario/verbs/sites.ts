@@ -34,10 +34,10 @@ export class Site {
     return { retry: await this.#read(RETRY), dead: await this.#read(DEAD) };
   }
 
-  /** Returns the number of entries that the subscription has yet to acknowledge, with those of its retry topic. */
-  async backlog(): Promise<number> {
+  /** Returns the number of entries that the subscription has yet to acknowledge. */
+  async backlog(topics: readonly string[] = [TOPIC, RETRY]): Promise<number> {
     let backlog = 0;
-    for (const topic of [TOPIC, RETRY]) {
+    for (const topic of topics) {
       if (!(await this.#has(topic))) continue;
       backlog += (await this.admin.topics.stats(topic)).subscriptions[SUBSCRIPTION]?.msgBacklog ?? 0;
     }
