@@ -62,6 +62,7 @@ function describeScalable({ plan, events, sent, delivered, changes, segments }: 
 function describeWorkers({ plan, events, workers, attempts, deadLetters }: WorkerSeedResult): string {
   return [
     `${plan.queue ? `queue, ${plan.queue.profile}` : plan.profile}${plan.trouble === undefined ? "" : ` (${plan.trouble})`}, ${plan.type}, ${workers} workers with ${[...new Set(plan.ways)].join(" and ")}`,
+    ...(plan.blocking ? [`blocks of ${plan.blocking.blockMs} ms`] : []),
     `${plan.jobs} jobs, ${attempts} attempts, ${deadLetters} dead letters, ${events} events`,
   ].join(", ");
 }

@@ -7,6 +7,7 @@ import { KEEP_ALL, readLog } from "../read-log.ts";
 import { playSeed, type SeedOptions, type SeedResult } from "../seed-runner.ts";
 import { type SimulatedClusterOptions, startSimulatedCluster } from "../simulated-cluster.ts";
 import { TransientTopics } from "../transient-topics.ts";
+import { withBlockers, withBlocking } from "./blocking-plan.ts";
 import { checkWorkers } from "./checkers/check-workers.ts";
 import { Fleet } from "./fleet.ts";
 import { collectLetters, JobSource } from "./job-source.ts";
@@ -57,11 +58,13 @@ export function runWorkerSeed(options: WorkerSeedOptions): Promise<WorkerSeedRes
   const { seed, onLine, isQueue = runsQueue(seed), storage } = options;
   return playSeed(options, {
     stream: "worker plan",
-    drawPlan: isQueue ? (random) => drawQueuePlan(random, storage) : drawWorkerPlan,
+    drawPlan: (random) =>
+      withBlocking(isQueue ? drawQueuePlan(random, storage) : drawWorkerPlan(random), seed, random.fork("blocking")),
     async start(plan, random) {
       const disks = plan.queue?.onDisks ? { disks: random.fork("bookie disks") } : {};
       const simulated = await startSimulatedCluster({ seed, ...clusterOf(plan), ...disks, trace: { onLine } });
-      const history = createHistory(plan, (isQueue ? drawQueueJobs : drawJobs)(random.fork("jobs"), plan));
+      const jobs = (isQueue ? drawQueueJobs : drawJobs)(random.fork("jobs"), plan);
+      const history = createHistory(plan, withBlockers(jobs, plan, random.fork("blockers")));
       const run = new WorkerRun(new WorkerWorld(simulated, history), random.fork("faults"));
       return {
         simulation: simulated.simulation,
@@ -91,6 +94,7 @@ function clusterOf(plan: WorkerPlan): Omit<SimulatedClusterOptions, "seed"> {
     acknowledgmentAtBatchIndexLevelEnabled: !lacksBatchIndexes(plan),
     // The checkers assume that no retry is early. A queue has to see to that itself.
     ...(plan.queue ? {} : { isDelayedDeliveryDeliverAtTimeStrict: true }),
+    ...(plan.blocking ? { keepAliveIntervalSeconds: plan.blocking.keepAliveMs / 1000 } : {}),
   };
   return {
     cluster: { brokers, bookies: 1, ensembleSize: 1, writeQuorum: 1, ackQuorum: 1, settings },
@@ -195,6 +199,7 @@ class WorkerRun {
     await simulation.run(durationMs);
     injector.stop();
     await simulation.finish(injecting);
+    this.#world.history.faultsEndMs = simulation.elapsedMs;
   }
 
   #faultContext(): WorkerFaultContext {

@@ -188,6 +188,8 @@ export interface WorkerHistory {
   readonly database: Map<string, Attempt>;
   readonly incidents: Incident[];
   readonly removals: Removal[];
+  /** When the last random fault was over. */
+  faultsEndMs?: number;
   /** The trouble of the plan, once it has begun. */
   trouble?: Incident;
   /** Number of messages in the topic with which a queue counts crashes. */
@@ -210,6 +212,11 @@ export function createHistory(plan: WorkerPlan, planned: readonly JobPlan[]): Wo
     results: 0,
   }));
   return { plan, jobs, workers: [], attempts: [], database: new Map(), incidents: [], removals: [] };
+}
+
+/** Returns whether an incident keeps the process of a worker from running. */
+export function isStandstill({ what }: Incident, worker: string): boolean {
+  return what === `${worker} is suspended` || what === `${worker} blocks its event loop`;
 }
 
 /** Returns a name that is unique in the cluster, because each ledger belongs to one topic. */

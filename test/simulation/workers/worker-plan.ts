@@ -132,6 +132,16 @@ export interface WorkerPlan {
   probeTimeoutMs?: number | undefined;
   /** Set if the application uses `defineQueue`. `ackTimeoutMs` is then its `handlerTimeoutMs`. */
   queue?: QueueChoices;
+  /** Set if some jobs block the event loop of their worker. */
+  blocking?: BlockingChoices;
+}
+
+export interface BlockingChoices {
+  /** Maximum number of such jobs. */
+  readonly blockers: number;
+  readonly blockMs: number;
+  /** The keep-alive interval of the brokers. */
+  readonly keepAliveMs: number;
 }
 
 export interface QueueChoices {
@@ -160,6 +170,8 @@ export interface JobPlan {
   /** Whether its errors are final. */
   readonly isFinal: boolean;
   readonly workMs: number;
+  /** Whether each call that writes it then blocks the event loop. */
+  readonly blocks?: boolean;
   // Only the jobs of a queue have these three.
   readonly delayMs?: number;
   readonly isBatched?: boolean;
@@ -187,8 +199,9 @@ export const settlesItself = (way: Way): boolean => way.startsWith("run") || way
 /** Returns whether the client calls the application, and so knows when it works on a message. */
 export const hasHandler = (way: Way): boolean => settlesItself(way) || way.endsWith("listener");
 export const usesTransaction = (kind: string): boolean => TRANSACTION_FAILURES.some((other) => other === kind);
-/** Returns whether a single worker runs without faults. */
-export const isCalm = ({ workers, faults }: WorkerPlan): boolean => workers === 1 && faults.length === 0;
+/** Returns whether a single worker runs without faults. A blocked event loop is a fault. */
+export const isCalm = ({ workers, faults, blocking }: WorkerPlan): boolean =>
+  workers === 1 && faults.length === 0 && blocking === undefined;
 /** Returns whether the errors of the handler do not say that the database is down. */
 export const needsProbe = ({ trouble }: WorkerPlan): boolean => trouble === "errors" || trouble === "timeouts";
 export const takesBreaker = (way: Way): boolean => hasHandler(way) && !isCompat(way);

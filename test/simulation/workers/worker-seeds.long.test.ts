@@ -20,3 +20,21 @@ test.each(firstOf(QUEUE_SEEDS, 4))("seed %d gives the same run twice with a queu
   expect(first.failures).toEqual([]);
   expect(again).toEqual(first);
 });
+
+/** Two queues, and each type of subscription with an order of keys. */
+const BLOCKING_SEEDS = [
+  { seed: 10_054, isQueue: false },
+  { seed: 10_023, isQueue: true },
+  { seed: 10_103, isQueue: false },
+  { seed: 10_050, isQueue: false },
+  { seed: 10_231, isQueue: false },
+  { seed: 10_039, isQueue: true },
+];
+
+test.each(firstOf(BLOCKING_SEEDS, 3))("seed $seed gives the same run twice with blocked event loops", async (given) => {
+  const first = await runWorkerSeed({ ...given, seconds: 20 });
+  const again = await runWorkerSeed({ ...given, seconds: 20 });
+  expect(first.plan.blocking).toBeDefined();
+  expect(first.failures).toEqual([]);
+  expect(again).toEqual(first);
+});

@@ -10,6 +10,7 @@ import {
 import { crashesAreCounted, marksAreFew, onlyCrashesCount } from "../queue/crash-checkers.ts";
 import { freeSlotsGetJobs, jobsDoNotBounce, noJobWaitsInWorker, topicsTakeTurns } from "../queue/slot-checkers.ts";
 import type { WorkerHistory } from "../worker-history.ts";
+import { blockingJobsStopRepeating, onlyStandstillsAreBlamed } from "./blocking-checkers.ts";
 import { drainFinishes, drainStartsNothing, successIsFinal } from "./drain-checkers.ts";
 import type { Checker } from "./evidence.ts";
 import {
@@ -79,6 +80,8 @@ const AT_ANY_TIME: Readonly<Record<string, Checker>> = {
   drainEndsProbes,
   hangingCallHoldsOnlyItsKeys,
   callsDoNotOverlap,
+  blockingJobsStopRepeating,
+  onlyStandstillsAreBlamed,
 };
 
 const AT_THE_END: Readonly<Record<string, Checker>> = {
@@ -106,6 +109,8 @@ const OF_QUEUES: Readonly<Record<string, Checker>> = {
   runningJobIsNotStarted,
   longCallsAreQuiet,
   drainWaitsForJobs,
+  blockingJobsStopRepeating,
+  onlyStandstillsAreBlamed,
 };
 
 /** Returns the first violation of each checker with its timeline, followed by the plan if the run has failed. */
@@ -122,6 +127,9 @@ export function checkWorkers(history: WorkerHistory, isSettled: boolean, counter
     return [[`${name}: ${first.text}${more}`, ...timeline].join("\n    ")];
   });
   return failures.length > 0 || !isSettled
-    ? [...failures, `plan ${optionsLine({ ...history.plan, ...history.plan.queue, queue: undefined })}`]
+    ? [
+        ...failures,
+        `plan ${optionsLine({ ...history.plan, ...history.plan.queue, ...history.plan.blocking, queue: undefined, blocking: undefined })}`,
+      ]
     : [];
 }

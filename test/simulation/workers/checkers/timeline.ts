@@ -35,9 +35,12 @@ function* arrivalsOf({ workers }: WorkerHistory, jobs: readonly Job[]): Iterable
   }
 }
 
-function linesOf({ id, key, entry, failures, commits, sentMs, attempts, calls, letters }: Job): Line[] {
+function linesOf({ id, key, entry, failures, commits, blocks, sentMs, attempts, calls, letters }: Job): Line[] {
   return [
-    [sentMs, `job ${id} of ${key} is sent as ${entry}; planned failures: ${failures}${commits ? ", commits" : ""}`],
+    [
+      sentMs,
+      `job ${id} of ${key} is sent as ${entry}; planned failures: ${failures}${commits ? ", commits" : ""}${blocks ? ", blocks" : ""}`,
+    ],
     ...attempts.map((attempt): Line => [attempt.startMs, textOf(attempt)]),
     ...calls
       .filter(({ fate }) => fate !== "works")

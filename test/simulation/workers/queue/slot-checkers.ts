@@ -1,7 +1,15 @@
 import type { Allows } from "../../allowance-counter.ts";
 import { ACKNOWLEDGING_MS, pairs, type Violation, violationBy } from "../checkers/evidence.ts";
 import { mayBeRemoved } from "../job-states.ts";
-import { type Attempt, type Copy, type Job, NEVER, type WorkerHistory, type WorkerRecord } from "../worker-history.ts";
+import {
+  type Attempt,
+  type Copy,
+  isStandstill,
+  type Job,
+  NEVER,
+  type WorkerHistory,
+  type WorkerRecord,
+} from "../worker-history.ts";
 import { attemptsOf, freedMs, isBatch, isDisturbed, isFailure, isSuspect } from "./queue-evidence.ts";
 import { concurrencyOf, retryDelayMs } from "./queue-plan.ts";
 
@@ -31,7 +39,7 @@ export function* noJobWaitsInWorker(history: WorkerHistory): Iterable<Violation>
       const [fromMs, untilMs] = period;
       if (untilMs - fromMs <= (isDisturbed(history, fromMs, untilMs) ? MARKING_MS : 0) + ACKNOWLEDGING_MS) continue;
       const isSuspended = incidents.some(
-        (one) => one.what === `${name} is suspended` && one.fromMs < untilMs && one.untilMs > fromMs,
+        (one) => isStandstill(one, name) && one.fromMs < untilMs && one.untilMs > fromMs,
       );
       if (isSuspended || isBatch(copy) || mayBeRemoved(history, jobs[copy.jobId ?? 0] as Job)) continue;
       if (isSuspect(history, entry, untilMs) && worker.stoppedMs >= untilMs - ACKNOWLEDGING_MS) continue;
