@@ -168,13 +168,13 @@ it("acknowledges a call that outlives a takeover, so that its drain is complete"
 });
 
 it.each([
-  ["before the message has come again", true, false],
-  ["after the message has come again", false, true],
-])("a drain %s says whether an unload has left a finished call unacknowledged", async (_, isPaused, drained) => {
+  ["before the message has come again", true],
+  ["after the message has come again", false],
+])("a drain %s acknowledges a finished call that has met an unload", async (_, isPaused) => {
   await using s = await start("run", { type: "Key_Shared" });
   if (isPaused) s.consumer.pause({ handlers: false });
   await s.t.admin.topics.unload("jobs");
   await s.finish(0);
   const [result] = await Promise.all([s.consumer.close({ drain: true }), s.t.time.advance(1000, { timeoutMs: 0 })]);
-  expect([result, (await s.finish(0))[2]]).toEqual([{ drained }, drained ? 0 : 1]);
+  expect([result, (await s.finish(0))[2]]).toEqual([{ drained: true }, 0]);
 });
