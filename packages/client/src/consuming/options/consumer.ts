@@ -192,7 +192,8 @@ export interface Consumer<T = Uint8Array> extends AsyncDisposable, AsyncIterable
   /**
    * Retries a message later. Stores a copy in the retry topic, which this consumer also reads, and acknowledges the
    * original. After `deadLetterPolicy.maxRedeliverCount` retries, the message moves to the dead-letter topic. Needs
-   * `retryEnable`. If the message cannot be stored, the call rejects and the original is delivered again.
+   * `retryEnable`. If the message cannot be stored, the call rejects and the original is delivered again. Stores at most one
+   * copy of a delivery, and none after a seek or once the next attempt has begun.
    */
   reconsumeLater(message: Message<unknown>, options?: ReconsumeOptions): Promise<void>;
   /**
