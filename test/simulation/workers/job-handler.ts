@@ -171,16 +171,17 @@ export class JobHandler {
         if (attempt.outcome === "throw") fail(task, errorOf(attempt.job));
       }
     }
-    for (const { job, outcome } of attempts.values()) if (outcome === "success") this.#block(job);
+    for (const attempt of attempts.values()) if (attempt.outcome === "success") this.#block(attempt);
   }
 
   /** Blocks the event loop if the job does. The history dates all that follows in the same turn before the block. */
-  #block({ blocks }: Job): void {
+  #block(attempt: Attempt): void {
     const { plan, simulation, nowMs } = this.#world;
     const { name, killedMs } = this.#worker;
-    if (!blocks || plan.blocking === undefined || killedMs < NEVER) return;
+    if (!attempt.job.blocks || plan.blocking === undefined || killedMs < NEVER) return;
     simulation.blockLoop(name, plan.blocking.blockMs);
-    this.#world.note(`${name} blocks its event loop`, "disruption", this.#clock.monotonicMs() - nowMs);
+    attempt.unblockedMs = this.#clock.monotonicMs();
+    this.#world.note(`${name} blocks its event loop`, "disruption", attempt.unblockedMs - nowMs);
   }
 
   #fails({ failures }: Job, earlierAttempts: number): boolean {
@@ -236,7 +237,7 @@ export class JobHandler {
 
   async #succeed(attempt: Attempt, task: Task): Promise<void> {
     this.#write(attempt, "unconfirmed");
-    this.#block(attempt.job);
+    this.#block(attempt);
     if (attempt.job.commits) {
       const transaction = await task.newTransaction(2_000);
       attempt.transaction = transactionName(transaction.id);

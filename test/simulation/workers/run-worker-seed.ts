@@ -273,10 +273,9 @@ class WorkerRun {
   #lastUsefulAttemptMs(): number {
     const { history, isRepaired } = this.#world;
     const poison = isRepaired ? [] : poisonJobs(history);
-    const last = history.attempts.findLast(
-      ({ job }) => job.attempts.length <= USEFUL_ATTEMPTS_MAX && !poison.includes(job),
-    );
-    return last?.startMs ?? 0;
+    return history.attempts
+      .filter(({ job }) => job.attempts.length <= USEFUL_ATTEMPTS_MAX && !poison.includes(job))
+      .reduce((lastMs, { startMs, unblockedMs = startMs }) => Math.max(lastMs, unblockedMs), 0);
   }
 
   async #backlog(): Promise<number> {

@@ -129,6 +129,8 @@ export interface Attempt {
   /** What the context of `run` has said. */
   readonly told?: { readonly attempt: number; readonly isLastAttempt: boolean } | undefined;
   endMs: number;
+  /** When its block of the event loop ends, if it has one. */
+  unblockedMs?: number;
   /** The name of the transaction that acknowledges its write, if any. */
   transaction?: string;
   /** When it wrote to the database. */
