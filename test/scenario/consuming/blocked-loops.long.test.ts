@@ -81,3 +81,60 @@ describe.each(CELLS)("a message that blocks the event loop of $way on $type", (c
     }, SHORT_KEEP_ALIVE),
   );
 });
+
+describe.each(["Key_Shared", "Exclusive"])("a message that blocks the event loop on %s", (type) => {
+  /** Starts a worker with one attempt. A text with `~` first waits 3 s, one with `x` throws, and one with `!` blocks. */
+  async function start(scene, clientOptions = {}) {
+    await scene.createTopic("reports");
+    const { client, block } = scene.start("worker", clientOptions);
+    const options = { topic: "reports", subscription: "s", type, deadLetterPolicy: { maxRedeliverCount: 0 } };
+    void (await client.subscribe(options)).run(async (message) => {
+      const text = message.text();
+      if (text.includes("~")) await new Promise((resolve) => client.runtime.clock.setTimer(3000, resolve));
+      if (text.includes("x")) throw new Error("no paper");
+      if (text.includes("!")) block(SHORT_BLOCK_MS);
+    });
+  }
+
+  it("ends behind a dead letter of its key", () =>
+    simulated(async (scene) => {
+      await start(scene);
+      await Promise.all(["a1x", "a2!"].map((text) => scene.sender.send("reports", text, { key: "a" })));
+      await scene.sleep(10 * SHORT_BLOCK_MS);
+      expect(await scene.backlog("s", "reports")).toBe(0);
+      // Each lost connection can repeat the letter.
+      expect((await scene.read("reports-s-DLQ")).length).toBeOneOf([1, 2, 3]);
+    }, SHORT_KEEP_ALIVE));
+
+  it("ends if the next message of its key is running when the connection ends, and then blocks too", () =>
+    simulated(async (scene) => {
+      await start(scene);
+      await scene.send("reports", "a1~! a2~!");
+      await scene.sleep(20 * SHORT_BLOCK_MS);
+      expect(await scene.backlog("s", "reports")).toBe(0);
+    }, SHORT_KEEP_ALIVE));
+
+  it("ends on Pulsar 4.0 in a batch whose first part has finished before an answered ping", () =>
+    simulated(
+      async (scene) => {
+        await start(scene, { keepAliveIntervalMs: 2000 });
+        const producer = await scene.sender.createProducer({ topic: "reports" });
+        await Promise.all(["a1", "a2~", "a3!"].map((data) => producer.send({ data, key: "a" })));
+        await scene.sleep(10 * SHORT_BLOCK_MS);
+        expect(await scene.backlog("s", "reports")).toBe(0);
+      },
+      { ...SHORT_KEEP_ALIVE, pulsarVersion: "4.0" },
+    ));
+});
+
+it("two messages that block the event loop end while three Failover workers pass their partitions on", () =>
+  simulated(async (scene) => {
+    const cell = { type: "Failover", way: "run" };
+    await scene.createTopic("reports", 3);
+    const written = [];
+    for (const node of ["w0", "w1", "w2"]) await work(scene, node, cell, written, 4500);
+    await scene.sleep(1500);
+    await scene.send("reports", "a1! b1!");
+    await scene.sleep(120_000);
+    await expectEnded(scene, cell, "a1! b1!", written);
+  }, SHORT_KEEP_ALIVE));

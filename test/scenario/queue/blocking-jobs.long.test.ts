@@ -38,6 +38,15 @@ describe("a job that blocks the event loop until the broker closes the connectio
       expect(await left(scene)).toBe(0);
     }, SHORT_KEEP_ALIVE));
 
+  it("does not count as a crash of the five workers that it blocks at the same time", () =>
+    simulated(async (scene) => {
+      await scene.createQueue();
+      for (const name of ["a", "b", "c", "d", "e"]) await work(scene.start(name), [], { blockMs: 30_000 });
+      await scene.sender.send(jobs, "heavy");
+      await scene.sleep(120_000);
+      expect(await left(scene)).toBe(0);
+    }, SHORT_KEEP_ALIVE));
+
   it("ends if it comes from the retry topic", () =>
     simulated(async (scene) => {
       await scene.createQueue();
