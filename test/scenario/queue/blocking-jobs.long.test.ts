@@ -38,13 +38,17 @@ describe("a job that blocks the event loop until the broker closes the connectio
       expect(await left(scene)).toBe(0);
     }, SHORT_KEEP_ALIVE));
 
-  it("does not count as a crash of the five workers that it blocks at the same time", () =>
+  // A blocked worker cannot withdraw its mark, so the others cannot tell it from a crashed one.
+  it("becomes a dead letter once it blocks four workers at the same time, and spares the fifth", () =>
     simulated(async (scene) => {
       await scene.createQueue();
-      for (const name of ["a", "b", "c", "d", "e"]) await work(scene.start(name), [], { blockMs: 30_000 });
+      const calls = [];
+      for (const name of ["a", "b", "c", "d", "e"]) await work(scene.start(name), calls, { blockMs: 30_000 });
       await scene.sender.send(jobs, "heavy");
       await scene.sleep(120_000);
-      expect(await left(scene)).toBe(0);
+      expect([calls.length, await scene.backlog("workers", "jobs")]).toEqual([4, 0]);
+      const letters = await scene.read("jobs-workers-DLQ");
+      expect(letters).toMatchObject([{ properties: { DEAD_LETTER_ERROR: "WorkerCrashed" } }]);
     }, SHORT_KEEP_ALIVE));
 
   it("ends if it comes from the retry topic", () =>

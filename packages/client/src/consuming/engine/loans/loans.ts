@@ -70,6 +70,8 @@ export class Loans {
   /** The memory of the messages that wait outside the receiver queue. */
   heldBytes = 0;
   readonly standings: Standings;
+  /** Called before a message is acknowledged on its own, also because it has a letter. */
+  onAcknowledging: ((place: AckPlace) => void) | undefined;
 
   /** `onDue` is called with the messages whose timers have expired. */
   constructor(queue: PartitionQueue, parts: MessageParts, onDue: (due: readonly Loan[]) => void) {
@@ -248,6 +250,7 @@ export class Loans {
   acknowledge(target: AckPlace): Promise<void> {
     const { acknowledger, delivered } = this.partition;
     const place = delivered.complete(target);
+    this.onAcknowledging?.(place);
     const sent = acknowledger.acknowledge(place);
     this.acknowledged(place, this.find(target));
     return sent;

@@ -79,6 +79,7 @@ export class MessageStates implements MessageSink {
     this.failures = new FailedMessages(this.loans, this.watch);
     this.#oldCalls = new OldCalls(this.loans);
     this.#repeatedCalls = new RepeatedCalls(this.loans);
+    this.loans.onAcknowledging = (place) => this.#repeatedCalls.onAcknowledged(place);
     this.#delayed = new DelayedMessages(this.loans);
   }
 
@@ -403,7 +404,6 @@ export class MessageStates implements MessageSink {
   acknowledge(target: AckPlace): Promise<void> {
     const withheld = this.#withhold(target);
     if (withheld !== undefined) return withheld;
-    this.#repeatedCalls.onAcknowledged(target);
     this.#byId?.delete(target instanceof ReceivedMessage ? target.messageId : target);
     return this.loans.acknowledge(target);
   }

@@ -41,13 +41,14 @@ export class RepeatedCalls {
 
   /** Called when an attachment or its position has ended. */
   onEnded(isConnectionLost: boolean): void {
-    const { parts, partition, history } = this.#loans;
+    const { parts, partition, history, standings } = this.#loans;
     const standstills = isConnectionLost ? parts.loopWatch.onConnectionLost(partition.topic) : this.#standstills;
     this.#upTo = standstills > this.#standstills ? { ...history.last } : undefined;
     this.#standstills = standstills;
-    const isUnproven = ({ finished }: Repeat): boolean =>
-      finished?.connection === undefined || finished.position >= finished.connection.provenBytes;
-    this.#repeats = new Map(this.#upTo && [...this.#repeats].filter(([, repeat]) => isUnproven(repeat)));
+    // A message that has not come in this attachment has been acknowledged, so its key will not start with it.
+    const mayComeAgain = ({ finished, generation }: Repeat): boolean =>
+      generation >= standings.before.takenBack && (finished?.position ?? 0) >= (finished?.connection?.provenBytes ?? 0);
+    this.#repeats = new Map(this.#upTo && [...this.#repeats].filter(([, repeat]) => mayComeAgain(repeat)));
     this.#expected = Map.groupBy(this.#repeats.values(), ({ key }) => key);
   }
 
@@ -55,7 +56,9 @@ export class RepeatedCalls {
   onAcknowledged(place: AckPlace, isDropped = false): void {
     const repeat = this.#isRepeat(place) ? this.#repeats.get(placeKey(place)) : undefined;
     if (repeat === undefined || (isDropped && place.generation !== repeat.generation)) return;
-    const { connection } = this.#loans.partition.acknowledger.wire;
+    const { acknowledger, repeatsBatches } = this.#loans.partition;
+    // No ping proves the acknowledgement of a part that the broker ignores.
+    const connection = repeatsBatches && place.batchSize > 1 ? undefined : acknowledger.wire.connection;
     repeat.finished = { connection, position: connection?.writtenBytes ?? 0 };
   }
 
