@@ -138,3 +138,22 @@ it("two messages that block the event loop end while three Failover workers pass
     await scene.sleep(120_000);
     await expectEnded(scene, cell, "a1! b1!", written);
   }, SHORT_KEEP_ALIVE));
+
+it("a message that blocks the event loop ends behind a failing one of its key, if the consumer keeps no order", () =>
+  simulated(async (scene) => {
+    await scene.createTopic("reports");
+    const { client, block } = scene.start("worker");
+    const options = { topic: "reports", subscription: "s", type: "Key_Shared", acknowledgmentGroupTimeMs: 0 };
+    const calls = [];
+    await WAYS["a receive loop"](
+      () => client.subscribe({ ...options, negativeAckRedeliveryDelayMs: 200 }),
+      (message) => {
+        calls.push(message.text());
+        if (message.text() === "a1x") throw new Error("no paper");
+        block(SHORT_BLOCK_MS);
+      },
+    );
+    await scene.send("reports", "a1x a2!");
+    await scene.sleep(6 * SHORT_BLOCK_MS);
+    expect([countOf(calls, "a2!"), await scene.backlog("s", "reports")]).toEqual([2, 1]);
+  }, SHORT_KEEP_ALIVE));

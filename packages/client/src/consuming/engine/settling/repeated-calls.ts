@@ -73,12 +73,14 @@ export class RepeatedCalls {
       const running = table.get(message);
       this.#repeats.delete(place);
       if (this.#repeats.size < REPEATS_MAX) this.#repeats.set(place, { id, key, generation: message.generation });
-      if (next?.id === id && next.finished !== undefined) {
+      if (next?.id !== id) this.#expected.delete(key);
+      else if (next.finished !== undefined) {
         history.onAcknowledged(message);
         // The next call can lose this acknowledgement again.
         this.onAcknowledged(message);
-      } else if (next?.id === id && running?.attempt !== undefined) standings.outOfOrder.set(running.place, false);
-      else this.#expected.delete(key);
+      } else if (running?.attempt !== undefined) standings.outOfOrder.set(running.place, false);
+      // Messages that have finished behind a failed one have no order to keep.
+      else if (!standings.is("failed", message)) this.#expected.delete(key);
     }
   }
 
