@@ -194,6 +194,13 @@ const LIST = {
     because: "A broker sends delayed messages up to a second early, and before the rest of its backlog.",
     source: "InMemoryDelayedDeliveryTracker",
   },
+  blockedWorkerLooksCrashed: {
+    of: ["workers", "queues"],
+    excuses: "A worker counts as crashed for the jobs that it holds while its event loop is blocked.",
+    limitOf: "Pulsar",
+    because: "A broker closes the connection of a silent worker and passes its jobs on, exactly as after a crash.",
+    source: "reference/delivery.md#crashes",
+  },
   timedOutCall: {
     of: ["workers", "queues"],
     excuses: "A call that has timed out overlaps its retry, later messages of its key, or the end of a loop's drain.",

@@ -1,11 +1,14 @@
 import { isStandstill, type WorkerHistory } from "../worker-history.ts";
 import { groups, type Violation, violationBy } from "./evidence.ts";
 
-/** The first lost connection repeats a call, and the second one ends it. */
-const CALLS_MAX = 2;
+/**
+ * The first lost connection repeats a call, and the second one ends it. It takes a third if the acknowledgement of an earlier
+ * message has arrived, because the key then starts again as it would after another worker's write.
+ */
+const CALLS_MAX = 3;
 
 /**
- * A job that blocks the event loop stops repeating once the faults are over. Each worker gets two calls of it for each
+ * A job that blocks the event loop stops repeating once the faults are over. Each worker gets three calls of it for each
  * such job, because the block of another job can lose its acknowledgement too.
  */
 export function* blockingJobsStopRepeating({ jobs, faultsEndMs = 0 }: WorkerHistory): Iterable<Violation> {

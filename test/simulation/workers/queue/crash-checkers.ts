@@ -1,6 +1,7 @@
+import type { Allows } from "../../allowance-counter.ts";
 import { groups, type Violation, violationBy } from "../checkers/evidence.ts";
 import { type Attempt, NEVER, type WorkerHistory } from "../worker-history.ts";
-import { attemptsOf, diedWith, freedMs, isBatch, isDisturbed } from "./queue-evidence.ts";
+import { attemptsOf, blockedWith, diedWith, freedMs, isBatch, isDisturbed } from "./queue-evidence.ts";
 import { concurrencyOf } from "./queue-plan.ts";
 
 const ALONE_FROM = 2;
@@ -45,13 +46,16 @@ function hasClosed({ incidents }: WorkerHistory, { worker }: Attempt): boolean {
 }
 
 /** Only the deaths of four workers make a job such a letter: no unload, no cut connection, and no kill after closing has begun. */
-export function* onlyCrashesCount(history: WorkerHistory): Iterable<Violation> {
+export function* onlyCrashesCount(history: WorkerHistory, allows: Allows): Iterable<Violation> {
   for (const job of history.jobs) {
     const letter = job.letters.find(({ properties }) => properties.DEAD_LETTER_MESSAGE?.includes("crash"));
     if (letter === undefined) continue;
     const entries = new Set([job, ...job.attempts].map(({ entry }) => entry));
     const deaths = Math.max(...[...entries].map((entry) => diedWith(history, entry, letter.atMs).length));
-    if (deaths < CRASHES_MAX)
+    if (deaths >= CRASHES_MAX) continue;
+    const silentWith = (entry: string): number =>
+      new Set([...diedWith(history, entry, letter.atMs), ...blockedWith(history, entry, letter.atMs)]).size;
+    if (Math.max(...[...entries].map(silentWith)) < CRASHES_MAX || !allows("blockedWorkerLooksCrashed"))
       yield { text: `job ${job.id} is a dead letter after ${deaths} crashes`, jobs: [job], atMs: letter.atMs };
   }
 }

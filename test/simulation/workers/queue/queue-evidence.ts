@@ -58,6 +58,19 @@ export function diedWith(history: WorkerHistory, entry: string, untilMs: number)
   });
 }
 
+/** Returns the workers that have held an entry when their event loop blocked, and cannot have withdrawn its mark at a time. */
+export function blockedWith({ workers, incidents }: WorkerHistory, entry: string, atMs: number): WorkerRecord[] {
+  return workers.filter((worker) =>
+    incidents.some(({ what, fromMs, untilMs }) => {
+      if (what !== `${worker.name} blocks its event loop` || fromMs > atMs || untilMs + ACKNOWLEDGING_MS < atMs)
+        return false;
+      const own = worker.calls.filter(({ entries }) => entries.includes(entry));
+      const hasEnded = own.length > 0 && own.every(({ endMs }) => endMs + ACKNOWLEDGING_MS < fromMs);
+      return copiesAt(worker, entry, fromMs).length > 0 && !hasEnded;
+    }),
+  );
+}
+
 /** Returns whether a job can have to run alone. */
 export function isSuspect(history: WorkerHistory, entry: string, atMs: number): boolean {
   return diedWith(history, entry, atMs).length >= 2;
