@@ -267,7 +267,7 @@ export class LoanAttempt implements Attempt {
   /** Leaves the message to the broker. Call it before `abort`, because a handler may return normally when it gives up. */
   cutOff(): void {
     this.isCutOff = true;
-    this.#states.cutOff(this.#loan);
+    if (!this.#loan.isOver) this.#states.loans.enter(this.#loan, "released");
   }
 
   async #ask(onError: NonNullable<Work["onError"]>, thrown: Thrown): Promise<void> {

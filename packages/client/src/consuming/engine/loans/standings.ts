@@ -91,8 +91,8 @@ export class Standings {
   readonly undecided: Map<string, ReceivedMessage[]> = new Map();
   /** The deliveries that have timed out, by their attempts. */
   readonly timedOut: Map<object, AckPlace> = new Map();
-  /** The messages that the application had when the broker took all back, and that have not come again. */
-  readonly #takenBack = new Set<string>();
+  /** The ids that the application had when the broker took all back, until they come again. A stored id has no generation. */
+  readonly #ids = new Set<string>();
   readonly #loans: Lender;
   readonly #firstLife: number;
 
@@ -164,18 +164,18 @@ export class Standings {
   /** Records that the broker has taken all messages back. */
   onTakenBack(): void {
     this.before.takenBack = this.#loans.partition.generation;
-    this.#takenBack.clear();
-    for (const place of this.#loans.table.unsettledPlaces()) this.#takenBack.add(placeKey(place));
+    this.#ids.clear();
+    for (const place of this.#loans.table.unsettledPlaces()) this.#ids.add(placeKey(place));
   }
 
   onDeliveredAgain(message: ReceivedMessage): void {
-    if (this.#takenBack.size > 0) this.#takenBack.delete(placeKey(message));
+    if (this.#ids.size > 0) this.#ids.delete(placeKey(message));
   }
 
   /** Records a seek, a failover or a migration. */
   onMoved(): void {
     this.before.rewound = this.#loans.partition.generation;
-    this.#takenBack.clear();
+    this.#ids.clear();
     this.timedOut.clear();
   }
 
@@ -193,9 +193,8 @@ export class Standings {
   }
 
   #isTakenBack(target: AckPlace): boolean {
-    const { generation } = target;
-    if (generation === undefined ? this.#takenBack.has(placeKey(target)) : generation < this.before.takenBack)
-      return true;
+    const { takenBack } = this.before;
+    if (target.generation === undefined ? this.#ids.has(placeKey(target)) : target.generation < takenBack) return true;
     // A Shared or Key_Shared broker also takes single entries back, until it delivers them to this consumer again.
     const loan = this.#loans.isShared ? (this.#loans.find(target) ?? loanOf(target)) : undefined;
     return loan !== undefined && loan.generation === undefined;

@@ -91,10 +91,6 @@ export class MessageStates implements MessageSink {
     return this.loans.table.unsettled;
   }
 
-  get isDraining(): boolean {
-    return this.loans.isDraining;
-  }
-
   /** Lists the unsettled messages for a test cluster. */
   listUnsettled(): UnsettledMessage[] {
     const { table, timesOut } = this.loans;
@@ -377,11 +373,6 @@ export class MessageStates implements MessageSink {
     const isUnsettled = this.loans.table.isUnsettled(place);
     this.loans.settle(place);
     return isUnsettled;
-  }
-
-  /** Ends the loan of a running attempt. */
-  cutOff(loan: Loan): void {
-    if (!loan.isOver) this.loans.enter(loan, "released");
   }
 
   // ---- from the application
