@@ -45,3 +45,22 @@ describe("a drain reports that it has not drained", () => {
       expect(ms).toBeLessThan(10_000 + CLOSING_MS);
     }));
 });
+
+it("a drain owes nothing for the committed batches whose last acknowledgements an unload has caught", () =>
+  simulated(
+    async (scene) => {
+      await scene.createTopic("orders");
+      const { client } = scene.start("worker");
+      const options = { topic: "orders", subscription: "s", type: "Failover", acknowledgmentGroupTimeMs: 5000 };
+      const calls = [];
+      void (await client.subscribe(options)).run((message) => void calls.push(message.text()), { transaction: true });
+      const producer = await scene.sender.createProducer({ topic: "orders" });
+      await Promise.all(["a1", "a2"].map((data) => producer.send({ data, key: "a" })));
+      await scene.sleep(3000);
+      await scene.admin.topics.unload("orders");
+      await scene.sleep(500);
+      expect([await client.close({ drain: true }), calls]).toEqual([{ drained: true }, ["a1", "a2"]]);
+      expect(await scene.backlog("s", "orders")).toBe(0);
+    },
+    { transactionCoordinatorEnabled: true, systemTopicEnabled: true },
+  ));

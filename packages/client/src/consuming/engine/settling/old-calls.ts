@@ -68,7 +68,7 @@ export class OldCalls {
     }
     if (unsent.length > 0) {
       this.#unsent = { entries: new Set(unsent.map(entryKey)), keys: new Set(), deliveries: 0 };
-      for (const entry of unsent) this.onDeferred(entry, entryKey(entry));
+      for (const entry of acks.needsUnsent ? unsent : []) this.onDeferred(entry, entryKey(entry));
       acks.removeUnsent();
     }
     for (const { attempt, place } of table.all()) {

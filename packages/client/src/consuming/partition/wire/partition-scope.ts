@@ -49,6 +49,7 @@ export interface SegmentEnd {
 
 /** The methods of a partition's consumer that its parts can call. */
 export interface PartitionControl extends MessageOwner {
+  readonly repeatsBatches: boolean;
   readonly observer: AttemptObserver;
   /** False once the consumer is closing or has ended. */
   readonly isLive: boolean;
