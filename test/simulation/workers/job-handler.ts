@@ -223,6 +223,7 @@ export class JobHandler {
       copy,
       retries: Number(properties.RECONSUMETIMES ?? 0),
       startMs: nowMs,
+      blockedMs: this.#clock.monotonicMs() - nowMs,
       startedInDrain: worker.drain !== undefined,
       told,
       endMs: NEVER,

@@ -129,6 +129,8 @@ export interface Attempt {
   /** What the context of `run` has said. */
   readonly told?: { readonly attempt: number; readonly isLastAttempt: boolean } | undefined;
   endMs: number;
+  /** The time for which earlier calls of its turn block the event loop, so that it really starts that much later. */
+  readonly blockedMs?: number;
   /** When its block of the event loop ends, if it has one. */
   unblockedMs?: number;
   /** The name of the transaction that acknowledges its write, if any. */

@@ -189,7 +189,7 @@ export function* retriesWait(history: WorkerHistory, allows: Allows): Iterable<V
     const within = groups(attempts, ({ worker }) => worker).flatMap(pairs);
     const across = pairs(attempts).filter(([a, b]) => a.worker !== b.worker && !mayHaveMoved(history, a, b, allows));
     for (const [failed, next] of [...within, ...across]) {
-      const earlyMs = dueMs(history.plan, failed) - next.startMs;
+      const earlyMs = dueMs(history.plan, failed) - (next.startMs + (next.blockedMs ?? 0));
       // A retry letter has its time in whole milliseconds, and a timer can be half of one early.
       if (!hasFailed(failed) || earlyMs <= 1.5 || mayComeEarly(history, failed, next, allows)) continue;
       yield violationBy(next, `which is ${earlyMs.toFixed(0)} ms before its retry is due`);
