@@ -129,6 +129,7 @@ interface TopicSetup {
 interface TopicSetupPolicies {
     retention?: RetentionPolicies | undefined;
     messageTTL?: number | undefined;
+    subscriptionExpirationTime?: number | undefined;
     deduplicationEnabled?: boolean | undefined;
     compactionThreshold?: number | undefined;
     inactiveTopicPolicies?: InactiveTopicPolicies | undefined;

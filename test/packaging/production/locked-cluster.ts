@@ -30,7 +30,8 @@ export interface LockedCluster extends AsyncDisposable {
   restart(): Promise<void>;
 }
 
-export async function startLockedCluster(): Promise<LockedCluster> {
+/** @param changes Further settings of the broker, as `name=value`. */
+export async function startLockedCluster(changes: readonly string[] = []): Promise<LockedCluster> {
   const folder = await mkdtemp(join(tmpdir(), "pulsewire-locked-"));
   const tlsFile = (name: string): string => join(folder, "tls", name);
   const mountCertificates = (lifeMs: number): X509Certificate => {
@@ -65,6 +66,7 @@ export async function startLockedCluster(): Promise<LockedCluster> {
     "allowAutoTopicCreation=false",
     "allowAutoSubscriptionCreation=false",
     "brokerDeleteInactiveTopicsEnabled=false",
+    ...changes,
   ];
   const broker = await startRealBroker(settings, { hasDefaults: true, token });
   const adminUrl = `https://localhost:${ports.web}`;

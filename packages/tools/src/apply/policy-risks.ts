@@ -20,6 +20,7 @@ interface PolicyRisk {
 }
 
 const limitOf = (limit: number, unlimited: boolean): number => (unlimited ? Number.POSITIVE_INFINITY : limit);
+const expiresSooner = (next: number, now: number): boolean => limitOf(next, next === 0) < limitOf(now, now === 0);
 
 const RISKS: Partial<Record<Policy, PolicyRisk>> = {
   retention: {
@@ -32,11 +33,8 @@ const RISKS: Partial<Record<Policy, PolicyRisk>> = {
       now.retentionTimeInMinutes !== 0 &&
       now.retentionSizeInMB !== 0,
   },
-  messageTTL: {
-    kind: "shorter-ttl",
-    loosest: 0,
-    isTighter: (next: number, now: number) => limitOf(next, next === 0) < limitOf(now, now === 0),
-  },
+  messageTTL: { kind: "shorter-ttl", loosest: 0, isTighter: expiresSooner },
+  subscriptionExpirationTime: { kind: "subscription-expiry", loosest: 0, isTighter: expiresSooner },
   deduplicationEnabled: {
     kind: "deduplication",
     loosest: false,

@@ -6,6 +6,7 @@ import { hasOneZeroLimit, PARTITIONS_MAX, RETENTION_MINUTES_MAX } from "../topic
 const POLICIES: Readonly<Record<keyof TopicSetupPolicies, true>> = {
   retention: true,
   messageTTL: true,
+  subscriptionExpirationTime: true,
   deduplicationEnabled: true,
   compactionThreshold: true,
   inactiveTopicPolicies: true,

@@ -29,9 +29,10 @@ it("derives the topic, its subscription and both letter topics", () => {
     needsKeeping: false,
     needsDeduplication: false,
   };
-  const ofLetters = { ...common, origin: "billing in topics.ts", policies: {}, consumers: [] };
+  const ofLetters = { ...common, content: "letters", origin: "billing in topics.ts", policies: {}, consumers: [] };
   expect(all).toEqual({
     orders: {
+      content: "messages",
       ...common,
       name: `${PREFIX}orders`,
       origin: "orders in topics.ts",

@@ -1,4 +1,4 @@
-import type { TopicPolicyValues } from "@pulsewire/client/admin";
+import type { InactiveTopicPolicies, TopicPolicyValues } from "@pulsewire/client/admin";
 
 /** The first level that sets a policy wins. `global` is a topic's policy that is replicated to all its clusters. */
 const LEVELS = ["topic", "global", "namespace", "broker"] as const;
@@ -25,6 +25,13 @@ export function brokerPolicies(settings: Readonly<Record<string, string | undefi
     subscriptionTypesEnabled: parsed("subscriptionTypesEnabled", typesIn),
     compactionThreshold: parsed("brokerServiceCompactionThresholdInBytes", Number),
     deduplicationEnabled: parsed("brokerDeduplicationEnabled", (text) => text === "true"),
+    inactiveTopicPolicies: parsed("brokerDeleteInactiveTopicsMode", (mode) => ({
+      inactiveTopicDeleteMode: mode as InactiveTopicPolicies["inactiveTopicDeleteMode"],
+      maxInactiveDurationSeconds:
+        Number(settings.brokerDeleteInactiveTopicsMaxInactiveDurationSeconds) ||
+        Number(settings.brokerDeleteInactiveTopicsFrequencySeconds),
+      deleteWhileInactive: String(settings.brokerDeleteInactiveTopicsEnabled) === "true",
+    })),
     retention: parsed("defaultRetentionTimeInMinutes", (minutes) => ({
       retentionTimeInMinutes: Number(minutes),
       retentionSizeInMB: Number(settings.defaultRetentionSizeInMB),
