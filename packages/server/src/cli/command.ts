@@ -36,8 +36,10 @@ export interface ServeInput {
   readonly moreOptions?: (options: ClusterOptions) => InternalClusterOptions;
   /** Called when the options are complete. A rejection prevents the start. */
   readonly beforeStart?: (options: ParsedStart) => Promise<void>;
-  /** Fills the first cluster. Default: applies the seed files, and skips the topics that exist. */
+  /** Fills the first cluster, before any cluster accepts clients. Default: applies the seed files, and skips the topics that exist. */
   readonly seed?: (cluster: RunningCluster, paths: readonly string[]) => Promise<unknown>;
+  /** Called with the first cluster once it accepts clients. A rejection ends the start. */
+  readonly afterSeed?: (cluster: RunningCluster) => Promise<void>;
   /** Called after the error of a failed start has been printed. */
   readonly afterFailure?: (error: unknown, options: ParsedStart) => Promise<void>;
   /** Called when the clusters run. Default: prints their URLs, and waits for a signal. */

@@ -26,14 +26,21 @@ export async function runServer(input: ServeInput, onReady?: OnReady): Promise<n
 }
 
 async function serve(input: ServeInput, log: CommandLog, onReady?: OnReady): Promise<number> {
-  const { args, env, fileSettings, bookiesFlag, moreOptions, beforeStart, seed = seedFiles } = input;
+  const { args, env, fileSettings, bookiesFlag, moreOptions, beforeStart } = input;
+  // A worker that still runs reconnects at once. It would create its topic without the setup, and the seed would skip it.
+  let isSeeded = false;
+  const seed = async (first: RunningCluster, paths: readonly string[]): Promise<void> => {
+    await (input.seed ?? seedFiles)(first, paths);
+    isSeeded = true;
+    await input.afterSeed?.(first);
+  };
   let options: CliOptions | undefined;
   let cluster: RunningCluster;
   const pitfalls = new PitfallLog(log.pitfall);
   try {
     options = await parseCommandLine(args, env, fileSettings, log);
     for (const warning of options.warnings) log.warn(warning);
-    Object.assign(options.cluster, moreOptions?.(options.cluster));
+    Object.assign(options.cluster, moreOptions?.(options.cluster), { isStarting: () => !isSeeded });
     await beforeStart?.(options);
     if (options.regions !== undefined) return await runRegions(options, options.regions, log, { ...input, seed });
     cluster = await startWithControl({

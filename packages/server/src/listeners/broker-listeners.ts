@@ -42,6 +42,8 @@ export interface ListenerOptions extends WebAccessOptions {
   readConsoleFile: ReadConsoleFile | undefined;
   /** Answers all other requests, including those for `/`. Undefined if `/` leads to the console. */
   http: object | undefined;
+  /** Returns whether the cluster still turns clients away, although this broker runs. */
+  isStarting: () => boolean;
 }
 
 /** Answers the HTTP requests that a broker receives. */
@@ -207,13 +209,19 @@ export class BrokerListeners {
     };
   }
 
+  /** The broker, once clients may use it. */
+  get #serving(): Broker | undefined {
+    return this.#options.options.isStarting() ? undefined : this.#broker;
+  }
+
   #accept(channel: Channel, from: { proxy?: boolean; listener?: string }): void {
-    if (this.#broker === undefined) channel.destroy(new Error("the broker is starting"));
-    else this.#broker.accept(channel, from);
+    const broker = this.#serving;
+    if (broker === undefined) channel.destroy(new Error("the broker is starting"));
+    else broker.accept(channel, from);
   }
 
   readonly #openJson: NonNullable<HttpHandlers["upgrade"]> = async (url, headers, remoteAddress, peerCertificate) => {
-    const broker = this.#broker;
+    const broker = this.#serving;
     if (broker === undefined) return { status: 503, refusal: "the broker is starting" };
     // Load the JSON API on demand, because most clusters do not need it.
     const { openJsonWebSocket } = await import("./json-websocket/json-websocket.ts");
@@ -233,7 +241,7 @@ export class BrokerListeners {
   readonly #answer: HttpHandlers["fetch"] = async (request, remoteAddress, peerCertificate) => {
     const page = this.#page(request);
     if (page !== undefined) return page;
-    const broker = this.#broker;
+    const broker = this.#serving;
     if (broker === undefined) return new Response("the broker is starting", { status: 503 });
     const { pathname } = new URL(request.url);
     const { statusFilePath } = broker.settings;

@@ -38,7 +38,7 @@ export function checkRegions(options: RegionsOptions): void {
     "startClusters",
     options,
     ["regions", "replicatedNamespaces", "link", "clock", ...shared],
-    ["defaultBookies", "ignoredPitfalls"],
+    ["defaultBookies", "ignoredPitfalls", "isStarting"],
   );
   const { regions, replicatedNamespaces = [], clock = "real" } = options;
   const isName = (name: unknown): boolean => typeof name === "string" && RESOURCE_NAME.test(name);

@@ -51,8 +51,9 @@ export const dev: ServingCommand = {
         await ignoreInGit(options);
       },
       ...(topics && {
-        async seed(cluster, paths) {
-          notice = await topics.seed(cluster, paths);
+        seed: (cluster, paths) => topics.seed(cluster, paths),
+        async afterSeed(cluster) {
+          notice = await topics.compare(cluster);
           // A module can hold connections and timers.
           await topics[Symbol.asyncDispose]();
         },

@@ -13,6 +13,7 @@ export class DevTopics implements AsyncDisposable {
   readonly #names: readonly string[];
   readonly #runtime: ServerRuntime;
   #loaded: { readonly variables: Record<string, string>; readonly wanted: LoadedModules } | undefined;
+  #stored: readonly string[] = [];
 
   constructor(names: readonly string[], runtime: ServerRuntime) {
     this.#names = names;
@@ -33,12 +34,17 @@ export class DevTopics implements AsyncDisposable {
     return wanted;
   }
 
-  /** Creates the missing topics, together with those of seed files. Resolves with a notice if stored topics differ. */
-  async seed(cluster: RunningCluster, paths: readonly string[]): Promise<string | undefined> {
+  /** Creates the missing topics, together with those of seed files. */
+  async seed(cluster: RunningCluster, paths: readonly string[]): Promise<void> {
+    const wanted = await this.load(variablesOf(cluster));
+    this.#stored = await cluster.seedAll(paths, { skipExisting: true }, wanted.topics);
+  }
+
+  /** Resolves with a notice if the topics that `seed` has skipped differ. Needs a cluster that accepts clients. */
+  async compare(cluster: RunningCluster): Promise<string | undefined> {
     const { adminUrl } = cluster;
     const wanted = await this.load(variablesOf(cluster));
-    const stored = await cluster.seedAll(paths, { skipExisting: true }, wanted.topics);
-    if (!wanted.topics.some(({ name }) => stored.includes(name))) return undefined;
+    if (!wanted.topics.some(({ name }) => this.#stored.includes(name))) return undefined;
     const match = await readTopicsMatch(cluster.admin, wanted);
     if (match?.isKnown) return undefined;
     const { differencesOf } = await import("@pulsewire/tools/apply/differences");
