@@ -244,13 +244,15 @@ export type ServerErrorName =
   /**
    * The backlog quota is exceeded, and its policy makes producers wait.
    * @retry no
-   * @remedy Let the slowest subscription catch up, delete it, or raise the quota.
+   * @remedy Let the slowest subscription catch up, delete it, or raise the quota. If no subscription is behind, the cause
+   * is the cursor of deduplication, `pulsar.dedup`: raise the quota above 1,000 entries, or turn deduplication off.
    */
   | "ProducerBlockedQuotaExceededError"
   /**
    * The backlog quota is exceeded, and its policy rejects producers.
    * @retry no
-   * @remedy Let the slowest subscription catch up, delete it, or raise the quota.
+   * @remedy Let the slowest subscription catch up, delete it, or raise the quota. If no subscription is behind, the cause
+   * is the cursor of deduplication, `pulsar.dedup`: raise the quota above 1,000 entries, or turn deduplication off.
    */
   | "ProducerBlockedQuotaExceededException"
   /**

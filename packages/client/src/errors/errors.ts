@@ -3,6 +3,9 @@ import { NetworkError, ReachError, shareIdentity } from "@pulsewire/runtime";
 import type { ClientErrorCode, ServerErrorName } from "./error-codes.ts";
 import { asOutage } from "./outage.ts";
 
+/** Brokers do not say which cursor fills a quota, and the statistics of subscriptions leave this one out. */
+const QUOTA_HINT = "; the cursor of deduplication (pulsar.dedup) also counts toward the quota, and can lag for minutes";
+
 /** Every code of a `PulsarError`: the client's own codes, and the names of the broker's errors. */
 export type PulsarErrorCode = ClientErrorCode | ServerErrorName;
 
@@ -120,7 +123,8 @@ export class ServerResponseError extends PulsarError {
     const code = info?.name ?? "UnknownError";
     // Include the name of the error in the text if the client has no code for it.
     const text = info === undefined ? `${serverErrorName(error)}: ${detail}` : detail;
-    super(code, text, { serverError: code, retryable: info?.retryable ?? false });
+    const hint = code.startsWith("ProducerBlockedQuota") ? QUOTA_HINT : "";
+    super(code, text + hint, { serverError: code, retryable: info?.retryable ?? false });
     this.#error = error;
     this.#detail = detail;
   }

@@ -1,4 +1,4 @@
-import type { InactiveTopicPolicies, TopicPolicyValues } from "@pulsewire/client/admin";
+import type { BacklogQuota, BacklogQuotas, InactiveTopicPolicies, TopicPolicyValues } from "@pulsewire/client/admin";
 
 /** The first level that sets a policy wins. `global` is a topic's policy that is replicated to all its clusters. */
 const LEVELS = ["topic", "global", "namespace", "broker"] as const;
@@ -37,4 +37,14 @@ export function brokerPolicies(settings: Readonly<Record<string, string | undefi
       retentionSizeInMB: Number(settings.defaultRetentionSizeInMB),
     })),
   };
+}
+
+/** Returns the quotas that a namespace inherits from the brokers, or none if their settings are unknown. */
+export function brokerQuotas(settings: Readonly<Record<string, string | undefined>>): BacklogQuotas {
+  const policy = settings.backlogQuotaDefaultRetentionPolicy as BacklogQuota["policy"] | undefined;
+  if (policy === undefined) return {};
+  const gigabytes = Number(settings.backlogQuotaDefaultLimitGB);
+  const limitSize = gigabytes > 0 ? Math.floor(gigabytes * 2 ** 30) : Number(settings.backlogQuotaDefaultLimitBytes);
+  const quota = { limitSize, limitTime: Number(settings.backlogQuotaDefaultLimitSecond), policy };
+  return { destination_storage: quota, message_age: quota };
 }

@@ -1,0 +1,45 @@
+import { defineQueue } from "@pulsewire/client";
+import { expect, it } from "vitest";
+import { useHostedModules } from "../../../oracles/hosted-modules.ts";
+import { inWorld } from "../../../oracles/world.ts";
+
+const host = useHostedModules();
+const NS = "public/default";
+const quota = (policy, limitSize = 2_000_000, limitTime = -1) => ({ limitSize, limitTime, policy });
+const queue = (name, deduplicationEnabled = undefined) =>
+  defineQueue(name, { setup: { policies: { deduplicationEnabled } } });
+
+async function warned({ command }, module, flags = [], user = {}) {
+  const { stdout } = await command(["apply", host("shop", module), "--json", ...flags], user);
+  const own = JSON.parse(stdout).warnings.filter(({ cause }) => cause === "quota");
+  for (const { message } of own) expect(message).toContain("pulsar.dedup");
+  return own.map(({ topic }) => topic.split("/").at(-1));
+}
+
+it.each([
+  [quota("producer_exception"), "destination_storage", ["a", "b"]],
+  [quota("producer_request_hold", -1, 60), "message_age", ["a", "b"]],
+  [quota("consumer_backlog_eviction"), "destination_storage", []],
+  [quota("producer_exception", -1), "destination_storage", []],
+])("under %j of the type %s, warns once of the deduplication of %j", (limit, type, expected) =>
+  inWorld({}, async (world) => {
+    await world.admin.namespaces.setBacklogQuota(NS, limit, type);
+    const module = [queue("a"), queue("b", true), queue("c", false)];
+    expect([await warned(world, module), await warned(world, module)]).toEqual([expected, []]);
+  }),
+);
+
+it("warns if an existing topic with a quota of its own declares deduplication", () =>
+  inWorld({}, async (world) => {
+    await warned(world, [queue("a", false), queue("b", false)]);
+    await world.admin.topics.setBacklogQuota("b", quota("producer_request_hold"));
+    expect(await warned(world, [queue("a", true), queue("b", true)])).toEqual(["b"]);
+  }));
+
+it("warns of the brokers' quota, also a role that sees it only on the new topic", () =>
+  inWorld({ backlogQuotaDefaultLimitBytes: 2_000_000 }, async (world) => {
+    const intercept = ({ url }, pass) =>
+      url.includes("/brokers/") ? Response.json({ reason: "no super user" }, { status: 403 }) : pass();
+    expect(await warned(world, [queue("a")], ["--dry-run"])).toEqual(["a"]);
+    expect(await warned(world, [queue("a")], [], { intercept })).toEqual(["a"]);
+  }));
