@@ -71,6 +71,18 @@ const HARMS: Readonly<Record<PitfallCode, (scene: Scene) => Promise<void>>> = {
     expect(await texts(consumer, 2)).toEqual(["row 7", "row 7"]);
   },
 
+  async "restarted-sequence-ids"({ client, admin, topic }) {
+    const consumer = await client.subscribe({ topic, subscription: "s" });
+    await admin.topics.setPolicy(topic, "deduplicationEnabled", true);
+    const hasCursor = async () => "pulsar.dedup" in (await admin.topics.internalStats(topic)).cursors;
+    await expect.poll(hasCursor, { timeout: 30_000 }).toBe(true);
+    for (const run of [1, 2]) {
+      await using producer = await client.createProducer({ topic, producerName: "checkout" });
+      for (const sequenceId of range(run)) await producer.send({ data: `${run}.${sequenceId}`, sequenceId });
+    }
+    expect(await texts(consumer, 2)).toEqual(["1.0", "2.1"]);
+  },
+
   async "key-in-two-partitions"({ client, admin, topic }) {
     await admin.topics.createPartitioned(topic, 4);
     const partitions: number[] = [];

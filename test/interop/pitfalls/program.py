@@ -75,6 +75,17 @@ def deduplication_off(topic):
         producer.close()
 
 
+def restarted_sequence_ids(topic):
+    admin("PUT", "namespaces/public/restarts", {})
+    admin("POST", "namespaces/public/restarts/deduplication", True)
+    for run in range(2):
+        name = None if right else "checkout"
+        producer = client.create_producer(f"persistent://public/restarts/{topic}", producer_name=name)
+        for order in range(3):
+            producer.send(f"order {run}.{order}".encode(), sequence_id=order)
+        producer.close()
+
+
 def key_in_two_partitions(topic):
     admin("PUT", f"persistent/public/default/{topic}/partitions", 4)
     for router in (None, None if right else lambda message, partitions: len(message.partition_key()) % partitions):
@@ -120,6 +131,7 @@ for case in (
     delay_ignored,
     dead_letters_not_kept,
     deduplication_off,
+    restarted_sequence_ids,
     key_in_two_partitions,
     missed_before_subscription,
     never_acknowledged,

@@ -16,6 +16,7 @@ import { missedBeforeSubscription } from "./rules/missed-before-subscription.ts"
 import { mixedKeyBatch } from "./rules/mixed-key-batch.ts";
 import { neverAcknowledged } from "./rules/never-acknowledged.ts";
 import { producerPerMessage } from "./rules/producer-per-message.ts";
+import { restartedSequenceIds } from "./rules/restarted-sequence-ids.ts";
 import {
   type ConsumerWatch,
   type ListAbandoned,
@@ -33,6 +34,7 @@ const RULES: readonly ((context: RuleContext) => Rule)[] = [
   delayIgnored,
   deadLettersNotKept,
   deduplicationOff,
+  restartedSequenceIds,
   keyInTwoPartitions,
   missedBeforeSubscription,
   neverAcknowledged,
@@ -128,16 +130,18 @@ export class PitfallWatch implements ClientObserver, Disposable {
   published(publication: Publication, position: Position): void {
     const { producer, metadata, entry } = publication;
     const watched = this.#producers.get(producer);
-    if (watched === undefined || position.entryId < 0 || !isLastChunk(metadata)) return;
+    if (watched === undefined || !isLastChunk(metadata)) return;
     const { seen, watches } = watched;
     if (seen.topic.isForgotten || metadata.replicatedFrom !== undefined) return;
-    for (const watch of watches) watch.stored?.(publication, position);
-    if (this.#sampler.takes(seen, metadata, entry.length)) this.#read(publication, watches);
+    const isStored = position.entryId >= 0;
+    if (isStored) for (const watch of watches) watch.stored?.(publication, position);
+    if (this.#sampler.takes(seen, metadata, entry.length))
+      this.#read(publication, watches, isStored ? "read" : "dropped");
   }
 
-  #read(publication: Publication, watches: readonly ProducerWatch[]): void {
+  #read(publication: Publication, watches: readonly ProducerWatch[], hook: "read" | "dropped"): void {
     this.#sampler.read(publication.entry, (messages) => {
-      for (const watch of watches) watch.read?.(messages, publication);
+      for (const watch of watches) watch[hook]?.(messages, publication);
     });
   }
 

@@ -6,6 +6,7 @@ export type PitfallCode =
   | "delay-ignored"
   | "dead-letters-not-kept"
   | "deduplication-off"
+  | "restarted-sequence-ids"
   | "key-in-two-partitions"
   | "missed-before-subscription"
   | "never-acknowledged"
@@ -16,6 +17,7 @@ export const PITFALL_CODES: readonly PitfallCode[] = [
   "delay-ignored",
   "dead-letters-not-kept",
   "deduplication-off",
+  "restarted-sequence-ids",
   "key-in-two-partitions",
   "missed-before-subscription",
   "never-acknowledged",

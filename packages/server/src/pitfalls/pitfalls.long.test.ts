@@ -189,6 +189,39 @@ describe("dead-letters-not-kept", () => {
   });
 });
 
+describe("restarted-sequence-ids", () => {
+  const rows = (text: string, from: number, to: number): ProducerMessage[] =>
+    range(to - from).map((i) => ({ data: `${text} ${from + i}`, sequenceId: from + i }));
+
+  it.for([
+    ["counts from 0 again", rows("second", 0, 3), true],
+    ["counts from 0 with equal messages", rows("first", 0, 3), true],
+    ["sends one other message with the id 0", rows("second", 0, 1), true],
+    ["sends other messages from a stored id on", rows("second", 3, 9), true],
+    ["repeats its last rows", rows("first", 3, 9), false],
+    ["continues after the stored id", rows("second", 5, 9), false],
+    ["leaves its ids to a library that continues", ["a", "b"], false],
+  ] as const)("judges a new producer that %s", async ([_, again, isFound], { pulsar: t }) => {
+    await t.admin.namespaces.setPolicy("public/default", "deduplication", true);
+    await send(t, rows("first", 0, 5), { producerName: "checkout" });
+    await send(t, rows("other", 0, 2), { producerName: "cart" });
+    await send(t, [...again], { producerName: "checkout" });
+    expect(await codesOf(t)).toEqual(isFound ? ["restarted-sequence-ids"] : []);
+  });
+
+  it("spares a producer that resends its first messages after a lost receipt", async ({ pulsar: t }) => {
+    await t.admin.namespaces.setPolicy("public/default", "deduplication", true);
+    const producer = await t.client.createProducer({ topic, producerName: "checkout" });
+    t.cluster.faults.commands.drop("SEND_RECEIPT", { count: 1 });
+    const sending = Promise.all(rows("first", 0, 3).map((row) => producer.send(row)));
+    await t.settle();
+    await t.admin.topics.unload(topic);
+    await t.time.advance(1000);
+    await sending;
+    expect(await codesOf(t)).toEqual([]);
+  });
+});
+
 describe("deduplication-off", () => {
   it("spares a restarted producer whose messages differ only in their labels", async ({ pulsar: t }) => {
     await work(t);

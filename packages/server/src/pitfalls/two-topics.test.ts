@@ -32,6 +32,8 @@ const send =
     await Promise.all(messages.map((message) => producer.send(message)));
   };
 const sendWith = (messages, options) => send(messages, () => options);
+const orders = (data, ...ids) => ids.map((sequenceId) => ({ key: "k", sequenceId, data }));
+const deduplicate = ({ topic }) => t.admin.topics.setPolicy(topic, "deduplicationEnabled", true);
 const sendIn =
   (end) =>
   async ({ client, topic }) => {
@@ -103,6 +105,13 @@ const PROGRAMS = {
       range(2).map((run) => send(rows(0, 2, 4, 6), () => ({ ...outbox, ...inTurns(run) }))),
     ],
     right: [[send(rows(0, 2, 4, 6), () => ({ ...outbox, ...inTurns(1) }))], [sendIn("abort"), sendIn("commit")]],
+  },
+  "restarted-sequence-ids": {
+    wrong: [[deduplicate, sendWith(orders("first", 0, 1), outbox), sendWith(orders("second", 0), outbox)]],
+    right: [
+      [deduplicate, sendWith(orders("other", 0, 1), outbox), sendWith(orders("other", 1, 2), outbox)],
+      [deduplicate, sendWith(orders("second", 0), outbox)],
+    ],
   },
   "key-in-two-partitions": {
     wrong: [

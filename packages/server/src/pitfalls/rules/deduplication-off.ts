@@ -1,6 +1,7 @@
-import { crc32c, type Int64, javaStringHash } from "@pulsewire/protocol";
+import type { Int64 } from "@pulsewire/protocol";
 import { BoundedMap } from "@pulsewire/runtime";
-import { isLetter, type SeenMessage, type SeenProducer } from "../seen/seen.ts";
+import { contentOf } from "../seen/content.ts";
+import { isLetter, type SeenProducer } from "../seen/seen.ts";
 import { REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
 
 const TURN_ON =
@@ -78,11 +79,4 @@ export function deduplicationOff({ report }: RuleContext): Rule {
       };
     },
   };
-}
-
-function contentOf({ metadata, payload }: SeenMessage): number {
-  const { partitionKey = "", eventTime = 0, properties } = metadata;
-  // A repeated send has a new trace.
-  const own = properties.flatMap(({ key, value }) => (key === "traceparent" ? [] : [key, value]));
-  return crc32c(payload) ^ javaStringHash(`${partitionKey} ${eventTime} ${own.join()}`);
 }

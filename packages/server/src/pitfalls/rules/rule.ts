@@ -38,6 +38,8 @@ export interface ProducerWatch {
   stored?(publication: Publication, position: Position): void;
   /** Called after `stored` with the messages of the entry, if it is in the sample. */
   read?(messages: readonly SeenMessage[], publication: Publication): void;
+  /** Called with the messages of an entry that the broker has dropped as a duplicate, if it is in the sample. */
+  dropped?(messages: readonly SeenMessage[], publication: Publication): void;
   closed?(): void;
 }
 
