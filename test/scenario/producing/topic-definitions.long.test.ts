@@ -94,7 +94,7 @@ describe("a topic's definition", () => {
     await expect(client.send(throwing, ORDER)).rejects.toMatchObject({ code: "InvalidMessage", cause });
     const missing = defineTopic("orders", { schema, key: () => undefined as never });
     await expect(client.send(missing, ORDER)).rejects.toThrow("must return a string or a Uint8Array, not undefined");
-    expect(await t.messages("orders")).toEqual([]);
+    expect(await t.messages(missing)).toEqual([]);
     await producer.send({ key: "c-7", data: null });
   });
 });

@@ -145,7 +145,7 @@ export class Inspector {
   }
 
   async #storedIn(way: Way): Promise<(Letter & { way: Way })[]> {
-    const messages = await this.#cluster.messages(TOPICS[way], { schema });
+    const messages = await this.#cluster.messages(defineTopic(TOPICS[way], { schema }));
     return messages.map((one) => ({
       way,
       messageId: one.messageId,

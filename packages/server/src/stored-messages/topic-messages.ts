@@ -49,7 +49,7 @@ async function countOf(admin: AdminContext, entry: WholeEntry): Promise<number> 
 }
 
 /** Returns the segments of a scalable topic, each after its parents, or the partitions of a regular topic. */
-async function partsOf(admin: AdminContext, name: TopicName): Promise<(AdminTopic | undefined)[]> {
+export async function partsOf(admin: AdminContext, name: TopicName): Promise<(AdminTopic | undefined)[]> {
   const scalable = name.domain === "persistent" ? await admin.resources.scalableTopics.get(name) : undefined;
   if (scalable !== undefined)
     return [...(await admin.scalable.segments.all(name, Object.values(scalable.segments))).values()];

@@ -203,7 +203,7 @@ describe("messages", () => {
 
   it("does not create a missing topic, and rejects invalid arguments", async () => {
     await using t = await startTestCluster({ network: "memory" });
-    expect(await t.messages("missing")).toEqual([]);
+    await expect(t.messages("missing")).rejects.toThrow("does not exist");
     expect(await t.admin.topics.list("public/default")).toEqual([]);
     await expect(t.messages("non-persistent://public/default/a")).rejects.toThrow(/is not persistent/);
     await expect(t.messages(1 as never)).rejects.toThrow(TypeError);

@@ -51,7 +51,7 @@ describe("a snapshot", () => {
       await (await clone.client.createProducer({ topic: "orders" })).send("d");
       expect(await texts(clone, "orders")).toEqual(["a", "b", "c", "d"]);
       await clone.admin.topics.delete("orders", { force: true });
-      expect(await texts(clone, "orders")).toEqual([]);
+      await expect(texts(clone, "orders")).rejects.toThrow("does not exist");
     }
     expect(await texts(t, "orders")).toEqual(["a", "b", "c"]);
   });

@@ -14,6 +14,7 @@ import { decodeSchemaVersion, schemaTypeName } from "../broker/schemas/schema-in
 import { checkNames } from "../check-names.ts";
 import type { StoredMessage } from "../stored-messages/stored-message.ts";
 import { topicMessages } from "../stored-messages/topic-messages.ts";
+import { requireKnownTopic } from "./known-topic.ts";
 
 /**
  * A message that a topic stores. Returned by `t.messages`.
@@ -81,6 +82,7 @@ export async function messagesOf<T>(
   if (schema !== undefined && typeof schema?.decode !== "function") {
     throw new TypeError("schema must be a schema such as stringSchema()");
   }
+  if (definition === undefined) await requireKnownTopic(admin, name);
   const readers = new Readers(admin, name, schema);
   const found: TopicMessage<T>[] = [];
   if (limit === 0) return found;
