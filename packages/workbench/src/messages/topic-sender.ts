@@ -47,8 +47,8 @@ export class TopicSender implements AsyncDisposable {
     const { producer, latest } = await openWithLatest(client, {
       ...routing,
       topic: topic.name,
-      // One worker would get all jobs of a batch.
-      batchingEnabled: !hasJobs,
+      // One worker would get all jobs of a batch. In doubt, single entries cost only speed.
+      batchingEnabled: hasJobs === false,
       // With sequence ids, a batch ends when the key changes. This keeps the order, and suits Key_Shared consumers.
       batchingType: "KeyBased",
       // A pipe delivers only a few hundred lines at a time.

@@ -110,7 +110,7 @@ it("sends no job in chunks from the console's form", async () => {
   expect(await stored("shop/eu/events")).toEqual({ texts, entries: 3 });
 });
 
-it("sends for a role that may only produce to the topic", async () => {
+it("sends without batches for a role that may only produce to the topic", async () => {
   const secret = new Uint8Array(32).fill(7);
   const tokenOf = (sub) => new SignJWT({ sub }).setProtectedHeader({ alg: "HS256" }).sign(secret);
   await using secure = await startRunningCluster({
@@ -129,5 +129,5 @@ it("sends for a role that may only produce to the topic", async () => {
   expect(
     await runCli("send", "orders", ...TEXTS, "--url", secure.serviceUrl, "--token", await tokenOf("shop")),
   ).toEqual([0, expect.stringMatching(/^Sent 5 messages to orders\.\s*$/)]);
-  expect((await owner.topics.stats("orders")).subscriptions.billing.msgBacklog).toBe(1);
+  expect((await owner.topics.stats("orders")).subscriptions.billing.msgBacklog).toBe(5);
 });
