@@ -76,7 +76,7 @@ const exporting = (name) => `${TOPIC}\nexport const ${name}: object = topic("${n
 it.each(["module", undefined])(
   "loads sources for a compiler without tsx, in a package of the type %s",
   async (type) => {
-    const imports = ["./a.ts", "./b.js", "./c.mjs", "./d.topics", "./e", "./f.js"];
+    const imports = ["./a.ts", "./b.js", "./c.mjs", "./d.topics", "./e", "./f.js", "./g.js"];
     const main = projectWith({
       "topics.ts": imports.map((path) => `export * from "${path}";`).join("\n"),
       "package.json": JSON.stringify({ type }),
@@ -85,10 +85,11 @@ it.each(["module", undefined])(
       "c.mts": exporting("c"),
       "d.topics.ts": exporting("d"),
       "e/index.ts": exporting("e"),
-      "f.ts": exporting("unused"),
-      "f.js": type === "module" ? `${TOPIC}export const f = topic("f");` : `${TOPIC}exports.f = topic("f");`,
+      "f.ts": exporting("f"),
+      "f.js": 'throw new Error("stale");',
+      "g.js": type === "module" ? `${TOPIC}export const g = topic("g");` : `${TOPIC}exports.g = topic("g");`,
     });
-    expect(await exportsIn(main)).toEqual(["a", "b", "c", "d", "e", "f"]);
+    expect(await exportsIn(main)).toEqual(["a", "b", "c", "d", "e", "f", "g"]);
   },
 );
 
@@ -96,6 +97,8 @@ it("finds the sources that modules with other endings import", async () => {
   const main = projectWith({
     "topics.mts": 'export * from "./a.mjs"; export { default } from "./b.cjs";',
     "a.mts": exporting("a"),
+    "a.mjs": 'throw new Error("stale");',
+    "c.cjs": 'throw new Error("stale");',
     "b.cts": 'module.exports = require("./c.cjs");',
     "c.cts": `${TOPIC}module.exports = { c: topic("c") as object };`,
   });

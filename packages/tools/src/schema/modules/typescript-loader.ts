@@ -22,18 +22,16 @@ export function projectTsx(file: string): Tsx | undefined {
 
 /**
  * Lets Node load sources that are written for a compiler, in which `./topics.js` and `./topics` stand for `topics.ts`.
+ * A source comes before the compiled file beside it, which can be stale.
  * The process gets only the text of this function.
  */
 export const resolveAsCompiled: ResolveHookSync = (specifier, context, next) => {
-  try {
-    return next(specifier, context);
-  } catch (error) {
-    const { parentURL = "" } = context;
-    if (!specifier.startsWith(".") || !/\.[cm]?ts$/.test(parentURL)) throw error;
-    const { existsSync } = process.getBuiltinModule("node:fs");
-    const sources = [specifier.replace(/(?:\.([cm]?)js)?$/, ".$1ts"), `${specifier}/index.ts`];
-    const source = sources.find((path) => existsSync(new URL(path, parentURL)));
-    if (source === undefined) throw error;
-    return next(source, context);
-  }
+  const { parentURL = "" } = context;
+  // Node refuses TypeScript in node_modules.
+  const isOwn = specifier.startsWith(".") && !specifier.includes("/node_modules/");
+  if (!isOwn || !/\.[cm]?ts$/.test(parentURL)) return next(specifier, context);
+  const exists = (path: string): boolean => process.getBuiltinModule("node:fs").existsSync(new URL(path, parentURL));
+  const sources = [specifier.replace(/(?:\.([cm]?)js)?$/, ".$1ts")];
+  if (!exists(`${specifier}.js`)) sources.push(`${specifier}/index.ts`);
+  return next(sources.find(exists) ?? specifier, context);
 };
