@@ -108,12 +108,22 @@ it("finds the sources that modules with other endings import", async () => {
 it.each([
   ["an enum", "export enum Name { A }", /enum.*topics\.mts:1\).*Install tsx/],
   ["an imported type", 'import { Stats, PathLike } from "node:fs";', /PathLike.*Node needs "import type"/],
+  ["a decorator", "const mark = () => {};\n@mark class A {}", /SyntaxError.*Install tsx/],
+  ["a decorated parameter", "const mark = () => {};\nclass A { constructor(@mark a: string) {} }", /Install tsx/],
   ["an alias", 'export * from "@/orders";', /Cannot find .*Install tsx/],
   ["a missing file", 'export * from "./absent.js";', /Cannot find module .*absent\.js/],
   ["__dirname", "export const folder = __dirname;", /__dirname.*Install tsx/],
 ])("names the remedy for TypeScript with %s", async (_, code, expected) => {
   expect(await check(projectWith({ "topics.mts": code }))).toEqual([2, expect.stringMatching(expected)]);
 });
+
+it.each(["export const a = { b: 1;", "const a = 1; const a = 2;", 'JSON.parse("{");'])(
+  "gives no advice to install tsx for the syntax error of %s",
+  async (code) => {
+    const [status, output] = await check(projectWith({ "topics.mts": code }));
+    expect([status, output.includes("SyntaxError"), output.includes("tsx")], output).toEqual([2, true, false]);
+  },
+);
 
 it.each(['import "node:os";', "export const a = 1;"])(
   "names the type for %s in a project of npm init",

@@ -16,15 +16,19 @@ const ERRORS_LENGTH_MAX = 8000;
 const UNSETTLED = 13;
 const APART = "Keep the definitions in a module that starts nothing";
 const COMPILE = "Install tsx in the project (npm install --save-dev tsx), or name the compiled JavaScript file";
+const LOADER = `. It may need a loader. ${COMPILE}`;
 
 /** What helps if Node cannot load TypeScript itself. */
 const NODE_ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/ERR_INVALID_TYPESCRIPT_SYNTAX/, ""],
   [
     /outside a module|Unexpected token 'export'/,
     `. Node needs "type": "module" in package.json (npm pkg set type=module). If the project must stay CommonJS: ${COMPILE}`,
   ],
   [/does not provide an export named/, `. If that is a type, Node needs "import type", or else a loader. ${COMPILE}`],
-  [/SyntaxError|\[ERR_|Cannot find|in ES module scope/, `. It may need a loader. ${COMPILE}`],
+  // Node reports decorators, accessors and the names of types as syntax errors. No loader cures any other.
+  [/[\s(,](@\w|accessor ).*SyntaxError|is not defined in module|Named export .* not found/s, LOADER],
+  [/\[ERR_|Cannot find|in ES module scope/, LOADER],
 ];
 
 /**
