@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { ManualClock } from "@pulsewire/runtime";
-import { afterAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
 import { startCluster } from "../../../../packages/server/src/index.ts";
 import { TopicModule } from "../../../../packages/tools/src/schema/modules/topic-module.ts";
@@ -52,11 +52,16 @@ it.each([
   expect(await check(moduleWith(name, code))).toEqual([2, expect.stringMatching(expected)]);
 });
 
-it("ends a module that never finishes loading", async () => {
+it("says after 15 s which module is loading, and ends it after two minutes", async () => {
+  using note = vi.spyOn(console, "error").mockImplementation(() => undefined);
   const clock = new ManualClock();
   await using running = new TopicModule(moduleWith("endless.mjs", "for (;;);"), clock);
-  const failing = expect(running.topics()).rejects.toThrow("is still busy after 15 s");
-  await clock.advance(15_000);
+  const failing = expect(running.topics()).rejects.toThrow("is still busy after 120 s");
+  await clock.advance(14_999);
+  expect(note).not.toHaveBeenCalled();
+  await clock.advance(1);
+  expect(note.mock.calls).toEqual([[expect.stringMatching(/^Waiting for .*endless.mjs/)]]);
+  await clock.advance(105_000);
   await failing;
 });
 

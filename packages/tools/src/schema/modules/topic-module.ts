@@ -5,12 +5,15 @@ import { serialize } from "node:v8";
 import type { Clock, Timer } from "@pulsewire/runtime";
 import { definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import { UsageError } from "@pulsewire/workbench/usage-error";
+import { printable } from "../../printable.ts";
 import { watchCreators } from "./creators.ts";
 import { type Copied, copyDefinitions, type DefinitionCopies, withMethods } from "./definition-copies.ts";
 import { type ExportedTopic, hostModule, type Loaded, type Offers, type Question } from "./module-host.ts";
 import { projectTsx, resolveAsCompiled, type Tsx } from "./typescript-loader.ts";
 
-const ANSWER_SECONDS = 15;
+/** A busy machine can take a minute to load a module. */
+const ANSWER_SECONDS = 120;
+const NOTE_SECONDS = 15;
 const ERRORS_LENGTH_MAX = 8000;
 /** Node's exit code for a top-level `await` that can never end. */
 const UNSETTLED = 13;
@@ -94,6 +97,8 @@ export class TopicModule implements AsyncDisposable {
 
   async #answer<T>(): Promise<T> {
     let timer: Timer | undefined;
+    const waiting = `Waiting for ${this.#path}, which is still loading after ${NOTE_SECONDS} s. The limit is ${ANSWER_SECONDS} s.`;
+    const note = this.#clock.setTimer(NOTE_SECONDS * 1000, () => console.error(printable(waiting)));
     try {
       return await new Promise<T>((answer, reject) => {
         const fail = (reason: string): void => reject(this.#failure(reason));
@@ -107,6 +112,7 @@ export class TopicModule implements AsyncDisposable {
         void this.#ended.then(fail);
       });
     } finally {
+      note.cancel();
       timer?.cancel();
       this.#child.removeAllListeners("message");
     }
