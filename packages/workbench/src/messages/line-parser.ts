@@ -33,11 +33,15 @@ const MEMBERS: ReadonlySet<string> = new Set([
 const HEAD =
   /^\{"topic":"([\w:/.=-]*)",(?:"partition":\d{1,9},)?"id":"[\d:-]*","publishTime":\d+,"producer":"[\w.-]*",(?=")/;
 
+/** The first line of an array of objects, whether it is indented or not. */
+const LIST_START = /^\s*\[\s*(\{|$)/;
+
 /**
  * Returns the messages of a line: one, or those of a topic's record in a seed. Throws a `TypeError` if it is invalid.
  * @param onUnknown Called with the name of each member that has no meaning.
  */
 export function parseLine(line: string, onUnknown?: (name: string) => void): MessageLine[] {
+  if (LIST_START.test(line)) throw new TypeError("This is a JSON array. Put each item on one line with jq -c '.[]'");
   // Skip the members that only describe the original, because they are most of a small message's line.
   const head = HEAD.exec(line);
   const topic = head?.[1];
@@ -46,7 +50,7 @@ export function parseLine(line: string, onUnknown?: (name: string) => void): Mes
   try {
     parsed = JSON.parse(source);
   } catch {
-    const hint = /^\s*[[{]\s*$/.test(line) ? ". Each message must be on one line, as jq -c writes it" : "";
+    const hint = /^\s*\{\s*$/.test(line) ? ". Each message must be on one line, as jq -c writes it" : "";
     throw new TypeError(`This is not valid JSON: ${syntaxErrorOf(line)}${hint}`);
   }
   const messages = (parsed as Members | null)?.messages;

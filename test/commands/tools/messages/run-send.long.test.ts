@@ -121,6 +121,14 @@ it.each([
   expect((await terminal.stored(topic)).map((message) => message.text())).toEqual(input.split(/\r?\n/).filter(Boolean));
 });
 
+it.each(['[\n  {"value": 1}\n]', '[{"value":1},\n{"value":2}]', '[{"value":1},{"value":2}]'])(
+  "names the jq command for the array %j with --json",
+  async (input) => {
+    expect(await terminal.send(await terminal.topic(), input, { json: true })).toBe(1);
+    expect(terminal.errors).toEqual([expect.stringMatching(/^Line 1: This is a JSON array\. .*jq -c '\.\[\]'/)]);
+  },
+);
+
 it.each([
   "[INFO] started\n[2026-01-02 10:00] ready",
   "{not json\n{",
