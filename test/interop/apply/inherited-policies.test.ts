@@ -79,13 +79,15 @@ describe.each([
 
 describe("4.2.4 with authorization", () => {
   const cluster = forSuite(() =>
-    startLockedCluster([
-      ...CHECKS,
-      "ttlDurationDefaultInSeconds=5",
-      "subscriptionExpirationTimeMinutes=90",
-      "brokerDeleteInactiveTopicsEnabled=true",
-      `brokerDeleteInactiveTopicsMode=${CAUGHT_UP}`,
-    ]),
+    startLockedCluster({
+      settings: [
+        ...CHECKS,
+        "ttlDurationDefaultInSeconds=5",
+        "subscriptionExpirationTimeMinutes=90",
+        "brokerDeleteInactiveTopicsEnabled=true",
+        `brokerDeleteInactiveTopicsMode=${CAUGHT_UP}`,
+      ],
+    }),
   );
 
   it("keeps them from the settings of the brokers, which a tenant's administrator cannot read", async () => {

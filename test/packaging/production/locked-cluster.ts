@@ -9,7 +9,7 @@ import { tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { SignJWT } from "jose";
 import { until } from "../../interop/client/kit.ts";
-import { freePort, startRealBroker } from "../../support/real-broker.ts";
+import { freePort, startRealBroker, type Version } from "../../support/real-broker.ts";
 import { issueCertificates } from "./authority.ts";
 import { mountSecret } from "./mounted-secret.ts";
 
@@ -30,8 +30,13 @@ export interface LockedCluster extends AsyncDisposable {
   restart(): Promise<void>;
 }
 
-/** @param changes Further settings of the broker, as `name=value`. */
-export async function startLockedCluster(changes: readonly string[] = []): Promise<LockedCluster> {
+export async function startLockedCluster({
+  version = "4.2.4",
+  settings: further = [],
+}: {
+  version?: Version;
+  settings?: readonly string[];
+} = {}): Promise<LockedCluster> {
   const folder = await mkdtemp(join(tmpdir(), "pulsewire-locked-"));
   const tlsFile = (name: string): string => join(folder, "tls", name);
   const mountCertificates = (lifeMs: number): X509Certificate => {
@@ -66,9 +71,8 @@ export async function startLockedCluster(changes: readonly string[] = []): Promi
     "allowAutoTopicCreation=false",
     "allowAutoSubscriptionCreation=false",
     "brokerDeleteInactiveTopicsEnabled=false",
-    ...changes,
   ];
-  const broker = await startRealBroker(settings, { hasDefaults: true, token });
+  const broker = await startRealBroker([...settings, ...further], { version, hasDefaults: true, token });
   const adminUrl = `https://localhost:${ports.web}`;
   const caFile = tlsFile("ca.crt");
   return {

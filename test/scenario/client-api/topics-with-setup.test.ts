@@ -71,20 +71,6 @@ describe.each([
   });
 });
 
-it("keeps a worker and a sender running if their topic is deleted under them", async () => {
-  const orders = owned("orders");
-  await using t = await start({ topics: [subscribed(orders)] });
-  const got = [];
-  void (await t.client.subscribe(subscribed(orders))).run((message) => void got.push(message.text()));
-  await t.client.send(orders, "before");
-  await t.settle();
-  await t.admin.topics.delete("orders", { force: true });
-  await t.time.advance(5000);
-  await t.client.send(orders, "after");
-  await t.settle();
-  expect(got).toEqual(["before", "after"]);
-});
-
 describe("a test cluster", () => {
   const deduplication = (t, ...names) =>
     Promise.all(names.map((name) => t.admin.topics.getPolicy(name, "deduplicationEnabled")));

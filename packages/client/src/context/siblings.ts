@@ -1,5 +1,6 @@
 import { withoutPartition } from "@pulsewire/protocol";
 import type { ConnectionSubject } from "../connection/connection-change.ts";
+import { UNCOUNTED } from "../lookup/lookup.ts";
 
 /** A delay in ms below which each partition asks for itself. The partitions of an unloaded topic return one by one. */
 const SHARED_MS_MIN = 500;
@@ -14,6 +15,10 @@ type Retry = () => void;
 export class Siblings {
   /** The partitions that wait after a refusal, in the order of their attempts. */
   readonly refused: Set<Retry> = new Set();
+  /** The partitions that their brokers know, unlike those that rest. Each one proves that the topic exists. */
+  readonly registered: Set<Retry> = new Set();
+  /** The count of a topic with a `setup`, until a partition is detached or refused. The first member has just counted. */
+  count: Promise<number> | undefined = Promise.resolve(UNCOUNTED);
   readonly #attached = new Set<Retry>();
   readonly #forget: () => void;
   #members = 0;
@@ -42,6 +47,8 @@ export class Siblings {
 
   onDetached(member: Retry): void {
     this.#attached.delete(member);
+    this.registered.delete(member);
+    this.count = undefined;
   }
 
   /** Returns the partition that asks now that the delay of `member` has ended, unless one has asked recently. */

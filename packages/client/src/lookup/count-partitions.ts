@@ -1,5 +1,5 @@
 import { PulsarError, toPulsarError } from "../errors/errors.ts";
-import type { Lookup } from "./lookup.ts";
+import type { Listing, Lookup } from "./lookup.ts";
 
 /**
  * Resolves with the number of partitions of a topic that a producer or consumer opens. A missing topic may be created, unless
@@ -10,13 +10,20 @@ export function countToOpen(lookup: Lookup, topic: string, hasSetup: boolean | u
   return hasSetup ? countExisting(lookup, topic) : lookup.partitionCount(topic, true);
 }
 
-async function countExisting(lookup: Lookup, topic: string): Promise<number> {
+/** Counts the partitions of a topic with a `setup`. Rejects with `TopicNotFound` if the topic is missing. */
+export async function countExisting(
+  lookup: Lookup,
+  topic: string,
+  mayBePartitioned = true,
+  listing?: Listing,
+): Promise<number> {
   try {
-    return await lookup.partitionCount(topic, false);
+    return await lookup.partitionCount(topic, false, listing);
   } catch (cause) {
     if (toPulsarError(cause).code !== "TopicNotFound") throw cause;
     // The list of a namespace lacks a topic whose partitions the brokers have deleted as inactive.
-    const count = "isUnlisted" in (cause as object) ? await lookup.partitionCount(topic, true).catch(unlessMissing) : 0;
+    const mayExist = mayBePartitioned && "isUnlisted" in (cause as object);
+    const count = mayExist ? await lookup.partitionCount(topic, false, "skip").catch(unlessMissing) : 0;
     if (count > 0) return count;
     const remedy =
       "run pulsewire apply, add it to the option topics of a test cluster, or restart pulsewire dev --topics";

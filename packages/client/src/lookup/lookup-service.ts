@@ -27,7 +27,7 @@ import {
 import { PulsarError, toPulsarError } from "../errors/errors.ts";
 import { type SchemaInfo, schemaInfoOf } from "../schema/schema-info.ts";
 import { HostPatience } from "./host-patience.ts";
-import { type Lookup, type OnVersion, tooMany } from "./lookup.ts";
+import { type Listing, type Lookup, type OnVersion, tooMany, UNCOUNTED } from "./lookup.ts";
 
 /** Time in ms after which an unanswered request also goes to the next host of the service URL. */
 const HOST_PATIENCE_MS = 3000;
@@ -85,13 +85,19 @@ export class LookupService implements Lookup {
     return this.#targetOf(serviceUrl, target, url, true);
   }
 
-  partitionCount(topic: string, autoCreate: boolean): Promise<number> {
+  partitionCount(topic: string, autoCreate: boolean, listing?: Listing): Promise<number> {
     const connecting = this.#connect(topic, autoCreate ? "topics" : "existing");
-    return this.#atAnyHost((host) => this.#partitionCount(host, topic, autoCreate), connecting);
+    return this.#atAnyHost((host) => this.#partitionCount(host, topic, autoCreate, listing), connecting);
   }
 
-  async #partitionCount({ connection }: ServiceConnection, topic: string, autoCreate: boolean): Promise<number> {
-    if (!autoCreate && !canAskWithoutCreating(connection.handshake)) await this.#checkListed(TopicName.parse(topic));
+  async #partitionCount(
+    { connection }: ServiceConnection,
+    topic: string,
+    autoCreate: boolean,
+    listing?: Listing,
+  ): Promise<number> {
+    const lists = !autoCreate && listing !== "skip" && !canAskWithoutCreating(connection.handshake);
+    if (lists && (await this.#checkListed(TopicName.parse(topic))) && listing === "only") return UNCOUNTED;
     const what = requestName(CommandType.PARTITIONED_METADATA, topic);
     const early = connection.early?.take(what, autoCreate);
     const answer = await (early ??
@@ -192,12 +198,12 @@ export class LookupService implements Lookup {
   }
 
   /**
-   * Rejects with `TopicNotFound` unless the namespace lists a topic or one of its partitions. Accepts topics that
-   * brokers do not list, and any topic if the role cannot list the namespace.
+   * Rejects with `TopicNotFound` unless the namespace lists a topic or one of its partitions. Resolves with false for
+   * topics that brokers do not list, and if the role cannot list the namespace.
    */
-  async #checkListed(name: TopicName): Promise<void> {
+  async #checkListed(name: TopicName): Promise<boolean> {
     const { namespace, localName } = name;
-    if (!name.persistent || namespace === "pulsar/system" || localName.startsWith("__")) return;
+    if (!name.persistent || namespace === "pulsar/system" || localName.startsWith("__")) return false;
     const mode = CommandGetTopicsOfNamespaceMode.PERSISTENT;
     // Brokers ignore patterns of more than 50 characters, and match a partition by the name of its topic.
     const topicsPattern = `persistent://.*/${/^[-\w]{0,30}/.exec(withoutPartition(localName))?.[0]}.*`;
@@ -207,7 +213,7 @@ export class LookupService implements Lookup {
     });
     const wanted = name.toString();
     const isWanted = (topic: string): boolean => topic === wanted || withoutPartition(topic) === wanted;
-    if (answer === undefined || answer.topics?.some(isWanted)) return;
+    if (answer === undefined || answer.topics?.some(isWanted)) return answer !== undefined;
     const detail = `${namespace} lists neither ${wanted} nor a partition of it`;
     throw Object.assign(new PulsarError("TopicNotFound", detail), { isUnlisted: true });
   }

@@ -7,6 +7,14 @@ import type { SchemaInfo } from "../schema/schema-info.ts";
 /** Receives the version of a schema. Only the binary protocol reports it. */
 export type OnVersion = (version: Uint8Array) => void;
 
+/**
+ * Some servers can create a topic whenever a client asks for its partitions, so the client first lists the namespace there.
+ * `skip` leaves that out. `only` asks nothing further about a listed topic, whose count is then `UNCOUNTED`.
+ */
+export type Listing = "only" | "skip";
+
+export const UNCOUNTED = -1;
+
 /** Sends requests that any broker of a cluster can answer. */
 export interface Lookup {
   /** Resolves with the address of a topic's broker, following redirects. */
@@ -17,7 +25,7 @@ export interface Lookup {
    * Resolves with the number of partitions, or 0 for a topic without partitions. Rejects with `TopicNotFound` if the
    * topic does not exist and cannot be created.
    */
-  partitionCount(topic: string, autoCreate: boolean): Promise<number>;
+  partitionCount(topic: string, autoCreate: boolean, listing?: Listing): Promise<number>;
   /**
    * Resolves with the given version of a topic's schema, or with the latest version. Resolves with `undefined` if the
    * schema does not exist.

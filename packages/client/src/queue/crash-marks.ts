@@ -56,15 +56,14 @@ export class CrashMarks implements Marks {
     const core = this.#core;
     let view: TableView | undefined;
     try {
-      // The view comes first, because a producer would create a missing topic without its compaction.
       view = await openTableView({ topic: this.#topic }, this.#openReader, core.runtime.clock, core.context.logger);
       const options = {
-        topic: this.#topic.name,
+        topic: parseTopic(this.#topic.name).toString(),
         initialSubscriptionName: undefined,
         schema: undefined,
         chunkingEnabled: false,
       };
-      const access = { view, producer: await openLetterProducer(core, options, () => false) };
+      const access = { view, producer: await openLetterProducer(core, options, () => false, [options.topic]) };
       this.#access = access;
       if (this.#isClosed) return await this.#release();
       view.forEachAndListen((key, value) => this.#apply(key, value !== undefined));
@@ -116,6 +115,9 @@ export class CrashMarks implements Marks {
   async #write(key: string, data: string | null): Promise<void> {
     const access = this.#access;
     try {
+      // Each call would otherwise wait for a mark that a deleted topic cannot store.
+      const [away] = access?.producer.disconnected() ?? [];
+      if (away?.error?.code === "TopicNotFound") throw away.error;
       await access?.producer.send({ key, data });
     } catch (thrown) {
       const error = toPulsarError(thrown);

@@ -22,6 +22,8 @@ export interface SubscribeArguments {
   readonly anySchema: Schema | undefined;
   /** The definition that the broker checks or registers. */
   readonly offer: SchemaInfo | undefined;
+  /** False if the broker must not create a missing topic, because it has a `setup`. */
+  readonly mayCreate: boolean;
   /** The start position of a non-durable subscription. */
   readonly startMessageId?: MessageIdData;
   /** The start position as a duration before the current time. */
@@ -52,7 +54,7 @@ export function subscribeCommand(o: ResolvedConsumerOptions, a: SubscribeArgumen
     initialPosition: CommandSubscribeInitialPosition[a.initialPosition ?? o.initialPosition],
     replicateSubscriptionState: o.replicateSubscriptionState ? true : undefined,
     // Do not recreate a deleted topic that matched a pattern.
-    forceTopicCreation: o.topicsPattern === undefined && !o.needsTopic,
+    forceTopicCreation: a.mayCreate && o.topicsPattern === undefined && !o.needsTopic,
     keySharedMeta: keySharedMeta(o),
     subscriptionProperties: pairs(o.subscriptionProperties),
     consumerEpoch: a.consumerEpoch,
