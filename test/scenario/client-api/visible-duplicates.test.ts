@@ -37,6 +37,88 @@ describe("deduplication", () => {
   });
 });
 
+describe("a producer without a producerName", () => {
+  const outcomeOf = (sending) =>
+    sending.then(
+      (id) => (id.isDuplicate ? "repeat" : "stored"),
+      (error) => (error.code === "InvalidMessage" && error.notStored ? "rejected" : error),
+    );
+  const textsOf = async (s) => (await s.t.messages("t")).map((message) => message.text());
+
+  it.each([true, false])("rejects each dropped id that it has never sent: batching %s", async (batchingEnabled) => {
+    await using s = await start();
+    const producer = await s.client.createProducer({ topic: "t", batchingEnabled });
+    const sends = [7, 3, 9, 8, 7, 3, 9, 10, 0].map((sequenceId) => producer.send(`${sequenceId}`, { sequenceId }));
+    expect((await Promise.all(sends.map(outcomeOf))).join(" ")).toBe(
+      "stored rejected stored rejected repeat rejected repeat stored rejected",
+    );
+    expect(await textsOf(s)).toEqual(["7", "9", "10"]);
+    expect(producer.stats()).toMatchObject({ messagesSent: 5, duplicates: 2 });
+  });
+
+  it("rejects an id below initialSequenceId, but not an automatic id", async () => {
+    await using s = await start();
+    const producer = await s.client.createProducer({ topic: "t", initialSequenceId: 100 });
+    await producer.send("automatic");
+    await expect(producer.send("low", { sequenceId: 100 })).rejects.toThrow(/sequenceId 100.*use rising ids/);
+    expect(await outcomeOf(producer.send("automatic", { sequenceId: 101 }))).toBe("repeat");
+  });
+
+  it("rejects the retry of an id that was never written, once a higher one is stored", async () => {
+    await using s = await start();
+    const producer = await s.client.createProducer({ topic: "t", sendTimeoutMs: 1000 });
+    const refusal = s.t.cluster.faults.commands.hold("PRODUCER", { count: 1 });
+    s.t.cluster.faults.broker(0).disconnectClients();
+    await s.t.time.advance(500);
+    const [late] = await Promise.all([outcomeOf(producer.send("0", { sequenceId: 0 })), s.t.time.advance(2000)]);
+    expect(late).toMatchObject({ code: "Timeout", notStored: true });
+    refusal.release();
+    await producer.send("1", { sequenceId: 1 });
+    expect(await outcomeOf(producer.send("0", { sequenceId: 0 }))).toBe("rejected");
+  });
+
+  it.each([
+    [9, "repeat"],
+    [3, "rejected"],
+  ])("knows what has become of id %i if its receipt is lost", async (sequenceId, outcome) => {
+    await using s = await start();
+    const producer = await s.client.createProducer({ topic: "t" });
+    await producer.send("7", { sequenceId: 7 });
+    const receipt = s.t.cluster.faults.holdReceipt();
+    const sending = outcomeOf(producer.send("next", { sequenceId }));
+    await receipt.arrived();
+    s.t.cluster.faults.broker(0).disconnectClients();
+    receipt.release();
+    await s.t.time.advance(2000);
+    expect(await sending).toBe(outcome);
+  });
+
+  it("takes an id that another partition has stored for a repeat", async () => {
+    await using s = await start();
+    await s.t.admin.topics.createPartitioned("t", 2);
+    const producer = await s.client.createProducer({ topic: "t" });
+    const outcomes = [];
+    for (const [key, sequenceId] of [
+      ["a", 7],
+      ["b", 9],
+      ["b", 7],
+      ["b", 8],
+    ])
+      outcomes.push(await outcomeOf(producer.send("x", { key, sequenceId })));
+    expect(outcomes).toEqual(["stored", "stored", "repeat", "rejected"]);
+  });
+
+  it("remembers a low id that was stored before the topic got deduplication", async () => {
+    await using s = await startLogged();
+    const producer = await s.client.createProducer({ topic: "t" });
+    const send = (sequenceId) => outcomeOf(producer.send("x", { sequenceId }));
+    expect([await send(7), await send(3)]).toEqual(["stored", "stored"]);
+    await s.t.admin.topics.setPolicy("t", "deduplicationEnabled", true);
+    await s.t.time.advance(1000);
+    expect([await send(8), await send(3), await send(4)]).toEqual(["stored", "repeat", "rejected"]);
+  });
+});
+
 describe.each([0, 3])("a standby on %i partitions", (partitions) => {
   const topic = defineTopic("t", { accessMode: "WaitForExclusive" });
 

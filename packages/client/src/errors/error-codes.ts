@@ -59,9 +59,10 @@ export type ClientErrorCode =
    */
   | "InvalidConfiguration"
   /**
-   * A message has a wrong field, or the key function of its definition has failed.
+   * A message has a wrong field, or the key function of its definition has failed. Also a new message that deduplication has
+   * dropped, if its producer has no `producerName`.
    * @retry no
-   * @remedy Correct the message. Nothing was sent.
+   * @remedy Correct the message. Nothing was stored.
    */
   | "InvalidMessage"
   /**

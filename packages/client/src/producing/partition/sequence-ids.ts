@@ -1,4 +1,5 @@
 import type { ProducerMessage } from "../../messages/producer-message.ts";
+import { UnsentIds } from "./unsent-ids.ts";
 
 /**
  * How a sequence id compares with earlier ones. A broker that deduplicates drops messages whose id does not rise.
@@ -13,6 +14,7 @@ export type SequenceOrder = "rising" | "stored" | "uncertain";
 export class SequenceIds {
   /** Whether a message has had its own id. The application then decides what a duplicate is. */
   hasOwnIds = false;
+  readonly unsent: UnsentIds = new UnsentIds();
   #next = 0;
   /** The highest id ever assigned by this producer or an earlier one with the same name. */
   #highest = -1;
@@ -38,6 +40,7 @@ export class SequenceIds {
       this.#started = true;
       this.#lastStored = initial ?? atBroker;
       this.#next = this.#lastStored + 1;
+      this.unsent.add(0, this.#lastStored);
     } else if (atBroker > this.#highest) {
       this.#next = Math.max(this.#next, atBroker + 1);
     }
@@ -53,7 +56,10 @@ export class SequenceIds {
   /** Returns the message's own sequence id, or the next one. */
   assign(message: ProducerMessage): number {
     const sequenceId = message.sequenceId ?? this.#next;
-    if (message.sequenceId !== undefined) this.hasOwnIds = true;
+    if (message.sequenceId !== undefined) {
+      this.hasOwnIds = true;
+      this.unsent.add(this.#highest + 1, sequenceId - 1);
+    }
     if (sequenceId >= this.#next) this.#next = sequenceId + 1;
     if (sequenceId > this.#highest) this.#highest = sequenceId;
     return sequenceId;
@@ -64,6 +70,11 @@ export class SequenceIds {
     const sequenceId = message.sequenceId ?? this.#next;
     if (sequenceId > this.#highest) return "rising";
     return sequenceId <= this.#highestAtBroker ? "stored" : "uncertain";
+  }
+
+  /** Returns whether a message with this id has been sent, or is on its way. */
+  hasSent(sequenceId: number): boolean {
+    return sequenceId <= this.#highest && !this.unsent.has(sequenceId);
   }
 
   onStored(sequenceId: number): void {
