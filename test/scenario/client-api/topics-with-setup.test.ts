@@ -1,4 +1,5 @@
 // A topic with a `setup` exists only as it was declared, and stores each message once.
+import { inspect } from "node:util";
 import { defineSubscription, defineTopic, jsonSchema, MessageId } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { describe, expect, it } from "vitest";
@@ -181,4 +182,64 @@ it("continues the ids of a producerName without a gap if the setup declares dedu
     await producer.send("x");
     expect(producer.lastSequenceId).toBe(last);
   }
+});
+
+it("keeps the very first messages of two processes with one producerName", async () => {
+  const orders = owned("orders", {}, { producerName: "shop" });
+  await using t = await start({ topics: [subscribed(orders)] });
+  const { commands } = t.cluster.faults;
+  const first = await t.createClient().createProducer({ topic: orders });
+  commands.drop("SEND", { count: 1 });
+  const sending = first.send("first");
+  await t.time.advance(100);
+  const reconnection = commands.hold("PRODUCER", { count: 1 });
+  t.cluster.faults.broker(0).disconnectClients();
+  await Promise.all([reconnection.arrived(), t.time.advance(1000)]);
+  const second = await t.createClient().createProducer({ topic: orders });
+  await second.send("second");
+  await second.close();
+  reconnection.release();
+  await Promise.all([sending, t.time.advance(5000)]);
+  expect((await t.messages(orders)).map((message) => message.text())).toEqual(["second", "first"]);
+});
+
+describe("lastSequenceId", () => {
+  const ADVICE = /needs deduplicationEnabled in setup.policies.*a new producerName/;
+
+  it.each([
+    ["the definition", { producerName: "import" }, {}],
+    ["the producer", {}, { producerName: "import" }],
+  ])("throws if %s has a name and the setup leaves deduplication open", async (_, defined, own) => {
+    const rows = owned("rows", { partitions: 2 }, defined);
+    await using t = await start({ topics: [subscribed(rows)] });
+    const producer = await t.client.createProducer({ topic: rows, ...own });
+    expect(() => producer.lastSequenceId).toThrow(ADVICE);
+    await producer.send("one");
+    expect(() => producer.lastSequenceId).toThrow(ADVICE);
+    expect(() => [inspect(producer, { depth: 5 }), JSON.stringify({ ...producer }), producer.stats()]).not.toThrow();
+  });
+
+  it.each([
+    [undefined, undefined],
+    [true, "import"],
+    [false, "import"],
+  ])("counts from 0 with deduplicationEnabled %s and the name %s", async (deduplicationEnabled, producerName) => {
+    const rows = owned("rows", { policies: { deduplicationEnabled } });
+    await using t = await start({ topics: [subscribed(rows)] });
+    const producer = await t.client.createProducer({ topic: rows, producerName });
+    for (const text of ["one", "two"]) await producer.send(text);
+    expect(producer.lastSequenceId).toBe(1);
+  });
+
+  it("resumes an import under a new name once the setup declares deduplication", async () => {
+    const before = owned("rows", {}, { producerName: "import" });
+    const rows = owned("rows", { policies: { deduplicationEnabled: true } }, { producerName: "import-2" });
+    await using t = await start({ topics: [subscribed(before)] });
+    await t.client.send(before, "earlier");
+    for (const stop of [4, 7, 10]) {
+      await using producer = await t.client.createProducer({ topic: rows });
+      for (let row = producer.lastSequenceId + 1; row < stop; row++) await producer.send(`${row}`);
+    }
+    expect((await t.messages(rows)).map((message) => message.text()).join("")).toBe("earlier0123456789");
+  });
 });
