@@ -10,7 +10,7 @@ const failing = (): never => {
 };
 
 describe("interceptors of a producer", () => {
-  it("change a message one after another, even if one of them throws", async () => {
+  it("change a message one after another, and only log the errors of later methods", async () => {
     const { client, broker, settle } = await startFixture();
     const heard: string[] = [];
     const add = (name: string): ProducerInterceptor => ({
@@ -18,7 +18,7 @@ describe("interceptors of a producer", () => {
       onSendAcknowledgement: (_, message, id, error) =>
         void heard.push(`${name} ${message.data} ${String(id)} ${error?.code}`),
     });
-    const broken: ProducerInterceptor = { beforeSend: failing, onSendAcknowledgement: failing, close: failing };
+    const broken: ProducerInterceptor = { onSendAcknowledgement: failing, close: failing };
     const interceptors = [add("a"), broken, add("b")];
     const producer = await client.createProducer({ topic: "t", batchingEnabled: false, interceptors });
     await producer.send("x");

@@ -59,7 +59,7 @@ export type ClientErrorCode =
    */
   | "InvalidConfiguration"
   /**
-   * A message has a wrong field, or the key function of its definition has failed. Also a new message that deduplication has
+   * A message has a wrong field, or the key function of its definition or an interceptor has failed. Also a new message that deduplication has
    * dropped, if its producer has no `producerName`.
    * @retry no
    * @remedy Correct the message. Nothing was stored.

@@ -5,8 +5,8 @@ import type { ClientLogger } from "./client-logger.ts";
 import { ErrorReport } from "./error-report.ts";
 
 /**
- * The interceptors of one producer or consumer. If an interceptor throws, the error is logged and the next interceptor
- * is called.
+ * The interceptors of one producer or consumer. Except in `passOrThrow`, the error of an interceptor is logged and the next
+ * interceptor is called.
  */
 export class InterceptorChain<I extends object> {
   readonly #interceptors: readonly I[];
@@ -31,11 +31,19 @@ export class InterceptorChain<I extends object> {
     return current;
   }
 
+  /** Same as `pass`, but stops at the first interceptor that throws, and throws its error. */
+  passOrThrow<V>(hook: string, value: V, call: (interceptor: I, value: V) => V | undefined): V {
+    return this.#interceptors.reduce((current, i) => this.#watched(hook, call(i, current)) ?? current, value);
+  }
+
+  #watched<R>(hook: string, result: R): R {
+    if (isThenable(result)) result.then(undefined, (error: unknown) => this.#failed(hook, error));
+    return result;
+  }
+
   #guarded<R>(hook: string, call: () => R): R | undefined {
     try {
-      const result = call();
-      if (isThenable(result)) result.then(undefined, (error: unknown) => this.#failed(hook, error));
-      return result;
+      return this.#watched(hook, call());
     } catch (error) {
       this.#failed(hook, error);
       return undefined;

@@ -4,8 +4,10 @@ import type { ProducerMessage } from "../../messages/producer-message.ts";
 import type { Producer } from "./producer.ts";
 
 /**
- * Observes and changes the messages that a producer sends. All methods are optional. Errors they throw are logged and
- * otherwise ignored.
+ * Observes and changes the messages that a producer sends. All methods are optional.
+ *
+ * If `eligible` or `beforeSend` throws, the send rejects with the code `InvalidMessage`, and no further method gets the
+ * message. The errors of the other methods are logged and otherwise ignored.
  */
 export interface ProducerInterceptor {
   /** Returns whether the other methods are called for a message. Default: for every message. */
