@@ -1,11 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { autoClusterFailover, MessageId, PulsarClient, type PulsarClientOptions } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import Pulsar from "@pulsewire/client/compat";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { type Authenticator, type Cluster, startCluster } from "@pulsewire/server";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { Gateway } from "../../../packages/server/src/gateway/gateway.ts";
 import { runSync } from "../../support/program.ts";
 
@@ -203,5 +205,37 @@ describe("a certificate from an intermediate authority", () => {
     const tls = { ca: issued.sibling };
     await expect(roundTrip({ serviceUrl: chained.serviceUrlTls, tls })).rejects.toThrow("issuer certificate");
     await expect(listTenants(issued.sibling)).rejects.toThrow("issuer certificate");
+  });
+});
+
+describe("compat, with certificates that the system trusts,", () => {
+  async function open(serviceUrl, options = {}): Promise<void> {
+    const before = getCACertificates();
+    setDefaultCACertificates([pair.cert, elsewhere.cert]);
+    const client = new Pulsar.Client({ serviceUrl, operationTimeoutSeconds: 2, log: () => undefined, ...options });
+    try {
+      await client.createProducer({ topic: "compat" });
+    } finally {
+      await client.close();
+      setDefaultCACertificates(before);
+    }
+  }
+
+  it.each(["serviceUrlTls", "adminUrlTls"])("accepts only that of its host on %s", async (url) => {
+    await open(cluster[url]);
+    await expect(open(stranger[url])).rejects.toThrow("Failed to create producer");
+  });
+
+  it("accepts that of another host with a trust file, or if an option says so", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "pulsewire-tls-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const tlsTrustCertsFilePath = join(folder, "ca.pem");
+    writeFileSync(tlsTrustCertsFilePath, elsewhere.cert);
+    for (const options of [
+      { tlsTrustCertsFilePath },
+      { tlsValidateHostname: false },
+      { tlsAllowInsecureConnection: true },
+    ])
+      await open(stranger.serviceUrlTls, options);
   });
 });

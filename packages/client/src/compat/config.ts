@@ -52,7 +52,7 @@ export interface ClientConfigBase {
   tlsCertificateFilePath?: string | undefined;
   /** A PEM file with the private key of the client certificate. */
   tlsPrivateKeyFilePath?: string | undefined;
-  /** Whether to check that the broker's certificate matches its host name. Default false. */
+  /** Whether to check that the broker's certificate matches its host name. Default: only without `tlsTrustCertsFilePath`. */
   tlsValidateHostname?: boolean | undefined;
   /** Whether to accept any certificate from the broker. Default false. */
   tlsAllowInsecureConnection?: boolean | undefined;

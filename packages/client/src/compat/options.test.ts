@@ -322,7 +322,7 @@ const CLIENT: Record<string, Row> = {
 /** Returns the credentials and TLS settings that the options of a client mean for a cluster. */
 function securityOf(c): object {
   const tls = {
-    verifyHostname: c.tlsValidateHostname === true,
+    verifyHostname: c.tlsValidateHostname ?? !(c.tlsTrustCertsFilePath || c.tlsAllowInsecureConnection),
     allowInsecure: c.tlsAllowInsecureConnection,
     ca: contents.get(c.tlsTrustCertsFilePath),
     identity: c.tlsCertificateFilePath && c.tlsPrivateKeyFilePath && IDENTITY,
