@@ -95,6 +95,14 @@ it("answers with a Set for which the serializer has a form", async () => {
   expect(await outcomeOf(scene.caller().send("ask", {}))).toEqual([["admin"]]);
 });
 
+it("delivers values and errors whose envelope has a key of the serializer", async () => {
+  const scene = await Scene.start();
+  const serializer = { serialize: (packet) => ({ ...packet, servedBy: "eu-1" }) };
+  const declined = throwError(() => new RpcException("card declined"));
+  await scene.serve([[MessagePattern("charge"), () => concat(of(1, 2), declined)]], { serializer });
+  expect(await outcomeOf(scene.caller().send("charge", {}))).toEqual([1, 2, failure("card declined")]);
+});
+
 it("gives each caller its own replies, and keeps no subscription of a caller that has closed", async () => {
   const scene = await Scene.start();
   const double = [MessagePattern("double"), (n: number) => 2 * n] as const;
@@ -191,6 +199,7 @@ it("stores no reply in another topic that a request names", async () => {
 
 it.each<[string, [index: number | undefined, payload: string][], unknown[]]>([
   ["a plain value", [[undefined, '{"sum":3}']], [{ sum: 3 }]],
+  ["a plain value with only an id", [[undefined, '{"id":7}']], [{ id: 7 }]],
   [
     "a gap",
     [

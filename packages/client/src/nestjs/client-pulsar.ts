@@ -1,6 +1,7 @@
 import { Logger } from "@nestjs/common";
 import {
   ClientProxy,
+  type IncomingResponse,
   type ProducerDeserializer,
   type ProducerSerializer,
   type ReadPacket,
@@ -22,6 +23,7 @@ import { inputOf } from "../schema/negotiator.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
 import { Topics } from "./patterns.ts";
 import { PulsarRecord } from "./pulsar-record.ts";
+import { replyPacket } from "./reply-packet.ts";
 import { isReplyTopic, type Request, replyPlaceOf, requestProperties } from "./request.ts";
 import { checkCoders, receivedValue } from "./serializers.ts";
 
@@ -117,8 +119,9 @@ export class ClientPulsar extends ClientProxy {
         `replyTopic must be a persistent topic whose name ends in "replies", not ${describe(options.replyTopic)}`,
       );
     }
-    // Nest's default deserializer also accepts a plain value as a reply, which services in other languages send.
-    this.initializeDeserializer(options as never);
+    this.deserializer = options.deserializer ?? {
+      deserialize: (value, context) => replyPacket(value, context?.message) as IncomingResponse,
+    };
   }
 
   /** Emits the current status and its changes. */
