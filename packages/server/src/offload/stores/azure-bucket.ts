@@ -84,7 +84,8 @@ export class AzureBucket implements Bucket {
   }
 
   async list({ prefix, objectsMax, token }: PageRequest, { signal }: Attempt): Promise<Page> {
-    const blobs = this.#container.listBlobsFlat({ prefix, abortSignal: signal });
+    // In its default format, Apache Arrow, the SDK can take a cut response for a shorter list.
+    const blobs = this.#container.listBlobsFlat({ prefix, responseFormat: "Xml", abortSignal: signal });
     const pages = blobs.byPage({ maxPageSize: objectsMax, ...(token ? { continuationToken: token } : {}) });
     const page = await pages.next().catch((cause: Error) => {
       // The SDK does not check that the response is a list.

@@ -1,4 +1,6 @@
 import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { createMemoryDisk, type Disk, ManualClock } from "@pulsewire/runtime";
 import { createNodeRuntime, sha256 } from "@pulsewire/runtime/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -279,4 +281,19 @@ it.each(["BlobArchived", "BlobBeingRehydrated"])("Azure's %s is reported as Obje
   server.onRead = (response) => response.writeHead(409, { "x-ms-error-code": code }).end();
   const error = { code: "ObjectArchived", retryable: false, message: expect.stringContaining("Restore both objects") };
   await expect(store.read("a", 0, 1)).rejects.toMatchObject(error);
+});
+
+it("asks Azure for a list in XML, and rejects one that is cut", async () => {
+  const formats = [];
+  await using azure = createServer(({ headers }, response) => {
+    formats.push(headers.accept);
+    response.writeHead(200, { "content-type": "application/xml" });
+    response.write('<EnumerationResults ContainerName="ledgers"><Blobs>', () => response.destroy());
+  });
+  await once(azure.listen(0, "127.0.0.1"), "listening");
+  const variables = { AZURE_STORAGE_ACCOUNT: "cold", AZURE_STORAGE_ACCESS_KEY: "a2V5" };
+  const target = { driver: "azureblob", bucket: "ledgers", endpoint: `http://127.0.0.1:${azure.address().port}/cold` };
+  const bucket = await AzureBucket.open(target, (name) => variables[name]);
+  await expect(bucket.list({ prefix: "", objectsMax: 2 }, {})).rejects.toThrow();
+  expect(formats).toEqual(["application/xml"]);
 });
