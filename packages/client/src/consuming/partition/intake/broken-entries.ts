@@ -49,6 +49,7 @@ export class BrokenEntries {
   #settle({ messageId, redeliveryCount = 0 }: CommandMessage, { reason, chunks }: BrokenEntryError): void {
     const { ledgerId, entryId } = messageId;
     if (reason === undefined) {
+      if (this.#scope.options.durable) this.#parts.openChunks.onUnreadable(chunks?.[0] ?? messageId, messageId);
       this.#parts.redelivery.onUnreadable({ ledgerId, entryId, chunks }, redeliveryCount);
       return;
     }
