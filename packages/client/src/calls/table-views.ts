@@ -12,8 +12,7 @@ export function createTableView<T>(
   options: TableViewOptions<T, TopicToRead<T>>,
   link: StreamLink | undefined,
 ): Promise<TableView<T>> {
-  const { runtime, logger } = core.context;
   const open = (reader: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>> =>
     addReader(core, reader, { keepsKeys: true, link }) as Promise<Reader<T>>;
-  return core.call(async () => openTableView(options, open, runtime.clock, logger, link));
+  return core.call(async () => openTableView(options, open, core.context, link));
 }

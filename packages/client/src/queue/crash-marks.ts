@@ -56,7 +56,7 @@ export class CrashMarks implements Marks {
     const core = this.#core;
     let view: TableView | undefined;
     try {
-      view = await openTableView({ topic: this.#topic }, this.#openReader, core.runtime.clock, core.context.logger);
+      view = await openTableView({ topic: this.#topic }, this.#openReader, core.context);
       const options = {
         topic: parseTopic(this.#topic.name).toString(),
         initialSubscriptionName: undefined,

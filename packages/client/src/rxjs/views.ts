@@ -97,7 +97,7 @@ export function watch$<T = Uint8Array>(
 
 /**
  * Emits the last value of each key as a new `Map`: once the topic has been read, and after each burst of changes. Each
- * subscriber has its own table view. The stream ends as that of `watch$` does.
+ * subscriber has its own table view. A key whose last update cannot be read is left out. The stream ends as that of `watch$` does.
  *
  * @example
  * table$(client, { topic: prices }).subscribe((table) => show(table.get("apple")));

@@ -111,6 +111,23 @@ describe("a table view", () => {
     expect([view.size, view.has("a")]).toEqual([0, false]);
   });
 
+  it.each([
+    ["uncompress", { compression: 2, uncompressedSize: 9 }, "SchemaDecoding"],
+    ["find a codec for", { compression: 99, uncompressedSize: 9 }, "SchemaDecoding"],
+    ["split", { numMessagesInBatch: 1 }, "SchemaDecoding"],
+    ["decrypt", { encryptionKeys: [{ key: "k", value: new Uint8Array(1) }] }, "CryptoError"],
+  ])("keeps no value whose update it cannot %s", async (_, fields, code) => {
+    const { view, broker, settle, text } = await start([
+      ["a", "1"],
+      ["b", "2"],
+    ]);
+    const metadata = { producerName: "p", sequenceId: 2, publishTime: 5, partitionKey: "a", ...fields };
+    broker.deliverEntry(2, metadata, Uint8Array.of(9, 9, 9));
+    await settle();
+    expect(() => view.get("a")).toThrow(expect.objectContaining({ code }));
+    expect([text("b"), view.size]).toEqual(["2", 1]);
+  });
+
   it("notifies a listener once of each value and each removal", async () => {
     const { view, put } = await start([["a", "1"]]);
     const told: [string, string | undefined][] = [];

@@ -52,6 +52,8 @@ export interface ReceivedEntry {
   readonly chunks?: readonly ChunkPlace[];
   /** Whether decryption failed and the payload is delivered encrypted. */
   readonly encrypted?: boolean;
+  /** Why the entry cannot be read. Only a table view gets such an entry, as one message with the entry's key. */
+  readonly failure?: BrokenEntryError;
 }
 
 /** Checks and parses an entry. Throws a `BrokenEntryError` if that fails. See `parseEntry` for `recent`. */
@@ -166,7 +168,7 @@ export function checkBatchFits(entry: ReceivedEntry, payload: Uint8Array): void 
 
 /** Returns the number of messages in the batch, or 0 for an entry without a batch. */
 export function batchSizeOf(entry: ReceivedEntry): number {
-  return entry.encrypted === true ? 0 : (entry.parsed.metadata.numMessagesInBatch ?? 0);
+  return entry.encrypted === true || entry.failure !== undefined ? 0 : (entry.parsed.metadata.numMessagesInBatch ?? 0);
 }
 
 /** Returns whether the application needs a message. */
@@ -204,6 +206,7 @@ export function messagesOf(
     batch: payload,
     chunks: entry.chunks,
     encrypted: entry.encrypted === true,
+    failure: entry.failure,
     values: origin.values,
   };
   if (batchSize === 0) return wanted(-1) ? [new ReceivedMessage(context, -1, 0, payload.length, payload.length)] : [];

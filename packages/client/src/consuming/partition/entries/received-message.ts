@@ -106,6 +106,8 @@ export interface EntryContext {
   readonly chunks: readonly ChunkPlace[] | undefined;
   /** Whether decryption failed. */
   readonly encrypted: boolean;
+  /** See `ReceivedEntry`. */
+  readonly failure?: Error | undefined;
   /** Set if the consumer has a schema. */
   readonly values?: ValueReader | undefined;
 }

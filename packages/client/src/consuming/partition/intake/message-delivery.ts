@@ -1,9 +1,11 @@
+import { CommandAckValidationError } from "@pulsewire/protocol";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import type { AckTracker } from "../acknowledging/ack-tracker.ts";
 import type { DeliveredEntries } from "../acknowledging/delivered-entries.ts";
 import type { OpenChunks } from "../acknowledging/open-chunks.ts";
 import type { Redelivery } from "../acknowledging/redelivery.ts";
 import {
+  BrokenEntryError,
   batchSizeOf,
   checkBatchFits,
   type EntryOrigin,
@@ -83,7 +85,14 @@ export class MessageDelivery {
 
   /** Handles an entry that could not be opened or split into messages. */
   onFailed(entry: ReceivedEntry, error: unknown): void {
-    this.#broken.handle(entry.command, error, permitsOf(entry));
+    // A table view must learn that a value is outdated, unless the application has chosen to discard the update.
+    const outdatesKey =
+      this.#scope.options.keepsKeys &&
+      error instanceof BrokenEntryError &&
+      error.reason !== CommandAckValidationError.DecryptionError &&
+      error.miscounted === 0;
+    if (outdatesKey) this.deliver({ ...entry, failure: error }, entry.parsed.payload);
+    else this.#broken.handle(entry.command, error, permitsOf(entry));
   }
 
   /** Returns whether a message is before the start position, or was acknowledged by a stored id before it arrived. */
