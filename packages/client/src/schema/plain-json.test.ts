@@ -41,6 +41,17 @@ describe.each([
     expect(() => schema.encode(b)).toThrow(/^the value must be|await it first/);
   });
 
+  it.each([
+    ["a Buffer", Buffer.from("a")],
+    ["an empty Uint8Array", new Uint8Array()],
+    ["a Float32Array", new Float32Array(2)],
+    ["a BigInt64Array", new BigInt64Array(1)],
+    ["bytes of another realm", runInNewContext("new Uint8Array(1)")],
+    ["a Buffer from toJSON", { toJSON: () => Buffer.from("a") }],
+  ])("rejects %s, which would arrive as a plain object", (_, b) => {
+    expect(() => schema.encode({ a: [{ b }] })).toThrow(/^a\.0\.b must be .*; convert it to base64/);
+  });
+
   it.each([[[undefined]], [new Array(1)], [[() => 1]]])("rejects an item that would become null (%#)", (a) => {
     expect(() => schema.encode({ a })).toThrow(/^a\.0 must be/);
   });
@@ -61,8 +72,8 @@ describe.each([
     Object.create(null),
     runInNewContext("({})"),
     Object(1),
-    new Uint8Array(),
-    Buffer.from("a"),
+    Buffer.from("a").toJSON(),
+    Object.assign(new Uint8Array(1), { toJSON: () => "00" }),
   ])("writes what JSON.stringify writes, also beside a bigint (%#)", (a) => {
     expect(textOf(schema.encode({ a }))).toBe(JSON.stringify({ a }));
     expect(textOf(schema.encode([a, 2n ** 64n + 1n]))).toBe(

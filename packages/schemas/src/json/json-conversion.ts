@@ -22,6 +22,7 @@ import { timeToJava } from "./java-times.ts";
 import { NumberText } from "./json.ts";
 import { hasOtherKeys, isOpaque, type JsonDialect, javaClassOf } from "./json-dialect.ts";
 import { exactNumber } from "./json-values.ts";
+import { isEmptied } from "./lossless-json.ts";
 
 /**
  * - `send`: from an application's value to JSON.
@@ -94,7 +95,7 @@ export class JsonConversion {
     const inner = typeUnder(type);
     if (kind === "array" && Array.isArray(value)) return [...value].map((item, i) => this.#at(i, inner, item));
     if (type?.kind === "record" && isObject(value)) return this.#record(type, value);
-    if (kind === "map" && isObject(value)) {
+    if (kind === "map" && isObject(value) && !isEmptied(value)) {
       const map = {};
       for (const key of Object.keys(value))
         if (value[key] !== undefined) setOwn(map, key, this.#at(key, inner, value[key]));

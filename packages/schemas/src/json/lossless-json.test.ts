@@ -12,3 +12,8 @@ it("accepts what JSON turns into null", () => {
 it("accepts an error with fields, which JSON keeps", () => {
   expect(() => checkNothingEmptied({ error: Object.assign(new Error("x"), { code: 404 }) })).not.toThrow();
 });
+
+it("accepts bytes only as the whole value", () => {
+  expect(() => checkNothingEmptied(Buffer.from("a"))).not.toThrow();
+  expect(() => checkNothingEmptied({ response: Buffer.from("a") })).toThrow(/^response must be/);
+});

@@ -14,12 +14,13 @@
 // These rules decide what a stored payload contains, and users must be able to predict that. Do not add any. The writer
 // then rejects a payload that has the input of a transform (`keptInputs`), unless the result is a date, a URL or the same
 // number. So the second example needs `storeInput: ["price"]`, and the third `storeInput: ["name", "query"]`.
-import { isDate } from "@pulsewire/runtime";
+import { isBytes, isDate } from "@pulsewire/runtime";
 import type { AvroType } from "../avro-type.ts";
 import { collectionData, differences, Edit, isCopy, type Path, partAt } from "../json/differences.ts";
 import { JsonConversion } from "../json/json-conversion.ts";
 import { inLayoutOf } from "../json/json-dialect.ts";
 import { parseValue, valueText } from "../json/json-values.ts";
+import { isEmptied } from "../json/lossless-json.ts";
 import { type PlainJson, plainJson } from "../json/plain-json.ts";
 import { checkValueDepth } from "../limits.ts";
 import { type Misfit, misfitError } from "../misfit.ts";
@@ -172,13 +173,15 @@ export class ValidatedWriter {
       if (results.length === 0) return undefined;
       const quick = isGiven && pass.doubts === 0 && this.#quickText(value);
       if (quick) return { text: quick, stored: value };
-      const { written, paths } = this.#readBack(value, form, validated);
+      const { written, paths, got } = this.#readBack(value, form, validated);
       if (written === undefined) return { results, paths };
       if (paths.length === 0) return written;
       // Some parts differ in every reading, such as a function or the current time.
       unstable ??= new Set(this.#readBack(form, form, validated).paths.map(keyOf));
       const isUnchecked = nearness(results.flatMap(({ path, isChecked }) => (isChecked ? [] : [path])));
-      const caused = paths.filter((path) => !unstable?.has(keyOf(path)) || isUnchecked(path));
+      // Bytes in a field of any type also differ in every reading, because they arrive as text.
+      const isText = (path: Path): boolean => isBytes(partAt(validated, path)) && !isBytes(partAt(got, path));
+      const caused = paths.filter((path) => !unstable?.has(keyOf(path)) || isUnchecked(path) || isText(path));
       return caused.length === 0 ? written : { results, paths: caused };
     };
     try {
@@ -205,8 +208,8 @@ export class ValidatedWriter {
     }
   }
 
-  /** Returns the paths at which a consumer gets something else, and the JSON if a consumer accepts it. */
-  #readBack(value: unknown, form: unknown, validated: unknown): { written?: Written; paths: Path[] } {
+  /** Returns the paths at which a consumer gets something else, and the JSON and its value if a consumer accepts it. */
+  #readBack(value: unknown, form: unknown, validated: unknown): { written?: Written; paths: Path[]; got?: unknown } {
     try {
       const written = this.#convert(value, form);
       if (Array.isArray(written)) return { paths: written.map(({ path }) => path) };
@@ -214,7 +217,7 @@ export class ValidatedWriter {
       if (result.issues !== undefined) return { paths: result.issues.map(pathOf) };
       // A transform can have changed its argument.
       const altered = this.#canChangeInput ? [] : this.#lost(given, value);
-      return { written, paths: [...altered, ...this.#lost(result.value, validated)] };
+      return { written, paths: [...altered, ...this.#lost(result.value, validated)], got: result.value };
     } catch {
       return { paths: [] };
     }
@@ -366,7 +369,7 @@ function flattened(value: unknown, spellsDates: boolean, depth: number): unknown
   const collection = collectionData(value);
   const data = collection ?? value;
   if (Array.isArray(data)) return Array.from(data, (item) => flattened(item ?? null, spellsDates, depth + 1));
-  if (!isObject(data) || typeof data.toJSON === "function") return data;
+  if (!isObject(data) || typeof data.toJSON === "function" || isEmptied(data)) return data;
   const entries = Object.entries(data);
   return Object.fromEntries(
     entries.map(([key, part]) => [key, flattened(collection ? (part ?? null) : part, spellsDates, depth + 1)]),
