@@ -24,6 +24,8 @@ const digest = (text: string) => createHash("sha256").update(text).digest();
 const hash = (text: string) => digest(text).toString("hex");
 const same = (value) => value;
 const stars = () => "****";
+const LINK = `https://ada:${CARD}@example.com/reset?token=abc`;
+const cleanUrl = (link) => Object.assign(new URL(link), { username: "", password: "", search: "" });
 const PIN = 711_114;
 const payloadOf = (validator, value, options?) =>
   JSON.parse(new TextDecoder().decode(jsonSchema(validator, options).encode(value)));
@@ -222,6 +224,15 @@ describe.each(LIBRARIES)("$name", ({ name, build, lacks }) => {
     ["an added field", (w) => w.transform(login(w), (data) => ({ ...data, size: 1 })), LOGIN],
     ["a default", (w) => w.object({ name: w.string, b: w.defaulted(w.string) }), { name: "ann" }],
   ])("accepts %s", (_, make, a) => expectDelivered(field(make), { a }));
+
+  it("rejects a URL that drops a part of its input", () => {
+    const cleaned = (w) => w.transform(w.string, cleanUrl);
+    const parsed = (w) => w.transform(w.string, (text) => new URL(text));
+    const chained = (w) => w.transform(parsed(w), cleanUrl);
+    for (const make of [cleaned, chained]) expectRejected(field(make), { a: LINK }, ["a"]);
+    expectRejected(build(cleaned), LINK, [""]);
+    expectDelivered(field(cleaned), { a: "https://example.com/reset" });
+  });
 
   it("accepts a number as the whole value", () =>
     expectDelivered(
@@ -562,4 +573,10 @@ it("rejects a list that valibot's union would empty, because an object without r
   expect(() => jsonSchema(v.union([options, list])).encode(["a"])).toThrow("would be stored as the input");
   const schema = jsonSchema(v.union([list, options]));
   expect(schema.decode(schema.encode(["a"]))).toEqual(["a"]);
+});
+
+it("rejects a URL that drops a part of another URL, or of the input of a hidden part", () => {
+  const either = z.union([z.string(), z.instanceof(URL)]).transform(cleanUrl);
+  expectRejected(z.object({ a: either }), { a: new URL(LINK) }, ["a"]);
+  expectRejected(z.object({ a: z.preprocess(cleanUrl, z.instanceof(URL)) }), { a: LINK }, ["a"]);
 });

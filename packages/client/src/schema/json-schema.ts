@@ -50,7 +50,7 @@ export interface JsonSchemaOptions {
   /**
    * The fields that may be stored as the input of a transform, such as `query`, `user.tags[]` or `""` for the whole value.
    * `send` rejects such an input in other fields, because it can be a secret that the transform hides. A conversion to a
-   * `Date`, a `URL` or an equal number needs no entry. Default: none.
+   * `Date`, an equal number or a `URL` that keeps all of its input needs no entry. Default: none.
    */
   storeInput?: readonly string[];
   /** Whose forms of times, bytes and names the JSON has. Default: those of the client that registered the schema. */

@@ -6,6 +6,7 @@ import { itemAt, type Member, membersOf, narrowing, oncePerShape, shapesIn } fro
 import { ANY } from "./libraries/reading.ts";
 import { hasOwnJson, isPlain, kindOf, resultOf, takes } from "./payload-value.ts";
 import type { ListShape, ObjectShape, Shape, UnionShape } from "./shape.ts";
+import { keepsInput } from "./url-input.ts";
 
 /** Returns the fields with such a value, such as `cards[].number`. The whole value has an empty name. */
 export type KeptInputs = (stored: unknown, validated: unknown) => string[];
@@ -47,7 +48,7 @@ export function keptInputs(root: Shape, storeInput: readonly string[]): KeptInpu
     if (!isKept && (stored === made || isEqualNumber(stored, made) || (!hasMark(shape) && isCopy(stored, made))))
       return NONE;
     if (shape.kind === "union") return (shape.mark ? inMarked : inUnion)(shape, stored, made, allowed, within);
-    if (!isKept && (within === "hidden" || shape.kind === "hidden") && isDateOrUrl(made)) return NONE;
+    if (!isKept && (within === "hidden" || shape.kind === "hidden") && isDateOrUrl(made, stored)) return NONE;
     if (shape.kind === "hidden")
       return find(shape.declared ?? ANY, stored, made, allowed, within ?? (shape.transforms ? undefined : "hidden"));
     if (typeof stored === "object" && !isDate(stored) && !isBytes(stored))
@@ -62,7 +63,7 @@ export function keptInputs(root: Shape, storeInput: readonly string[]): KeptInpu
     // Effect builds its classes and some of its structs field by field.
     if (shape.fieldTargets || (isObject(made) && "ast" in Object(made.constructor) && !shape.before))
       return find(inner, stored, renamed(made, shape), allowed, within);
-    const isExempt = isDateOrUrl(made);
+    const isExempt = isDateOrUrl(made, stored);
     // This is the usual conversion, such as that of a text to a date.
     if (isExempt && !hasMark(inner)) return NONE;
     if (shape.mark === "hidden" || shape.isDefault)
@@ -120,7 +121,7 @@ export function keptInputs(root: Shape, storeInput: readonly string[]): KeptInpu
   const allowed = allowing(storeInput.map((field) => field.replace(/^[^[]/, ".$&").replaceAll("[]", "")));
   return (stored, validated) => {
     // Valibot's `toStandardJsonSchema` hides a transform of the whole value.
-    if (!hasMark(root) && isDateOrUrl(validated)) return [];
+    if (!hasMark(root) && isDateOrUrl(validated, stored)) return [];
     return find(root, stored, validated, allowed, undefined).map((name) => name.replace(/^\./, ""));
   };
 }
@@ -145,9 +146,10 @@ function isEqualNumber(input: unknown, result: unknown): boolean {
   return exact <= result && exact >= result;
 }
 
-/** Returns whether a result is a valid `Date` or a `URL`. Its input counts as another form of it. */
-function isDateOrUrl(result: unknown): boolean {
-  return isDate(result) ? !Number.isNaN(result.getTime()) : classOf(result) === "URL";
+/** Returns whether a result is a valid `Date` or a `URL` with all of its input. The input is then another form of it. */
+function isDateOrUrl(result: unknown, input: unknown): boolean {
+  if (isDate(result)) return !Number.isNaN(result.getTime());
+  return classOf(result) === "URL" && keepsInput(result as URL, input);
 }
 
 /** Returns whether a value is a result as a payload holds it: with text for dates, and without the keys that it adds. */
@@ -157,6 +159,7 @@ function isPartOf(value: unknown, result: unknown): boolean {
   if (isBytes(result))
     return isBytes(value) && value.length === result.length && value.every((byte, i) => byte === result[i]);
   if (typeof value !== "object" || classOf(value) !== classOf(result)) return false;
+  if (classOf(result) === "URL") return keepsInput(result as URL, value);
   const data = dataOf(value) as object;
   const results = dataOf(result);
   const isAlike = isObject(results) ? isPlain(results) : partOf(data, "length") === partOf(results, "length");

@@ -12,8 +12,8 @@
 //    throws. The payload is {"name":"Ann","query":"5%25"}.
 //
 // These rules decide what a stored payload contains, and users must be able to predict that. Do not add any. The writer
-// then rejects a payload that has the input of a transform (`keptInputs`), unless the result is a date, a URL or the same
-// number. So the second example needs `storeInput: ["price"]`, and the third `storeInput: ["name", "query"]`.
+// then rejects a payload that has the input of a transform (`keptInputs`), unless the result is a date, the same number or a
+// URL with all of that input. So the second example needs `storeInput: ["price"]`, and the third `["name", "query"]`.
 import { isBytes, isDate } from "@pulsewire/runtime";
 import type { AvroType } from "../avro-type.ts";
 import { collectionData, differences, Edit, isCopy, type Path, partAt } from "../json/differences.ts";
