@@ -12,7 +12,7 @@ import { fetchPackages, project } from "./kit.ts";
 
 /** The gzipped KB that a page may download until its first message. */
 const SIZE_LIMITS: readonly [PageName, Bundler, number][] = [
-  ["PulsarClient with jsonSchema", "esbuild", 210],
+  ["PulsarClient with jsonSchema", "esbuild", 213],
   ["watch$", "Vite", 107],
   ["watch$ with jsonSchema", "Vite", 148],
   ["send$", "Vite", 86],

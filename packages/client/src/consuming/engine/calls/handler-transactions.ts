@@ -5,6 +5,8 @@ import type { BeginTransaction, CoordinatedTransaction } from "../../../coordina
 import { textOf } from "../../../errors/errors.ts";
 import { UnavailableError } from "../../../errors/unavailable-error.ts";
 import type { Transaction } from "../../../transactions/transaction.ts";
+import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
+import { causeOf, remember } from "../settling/forwarding.ts";
 import { statesOf } from "../settling/message-states.ts";
 import type { LoanAttempt } from "./loan-attempt.ts";
 
@@ -55,7 +57,7 @@ export class HandlerTransactions {
   run(call: TransactionalCall): Promise<void> {
     const { attempts, signal } = call;
     for (const attempt of attempts) attempt.awaitsTransaction = true;
-    return this.within(async (transaction) => {
+    return this.#within(async (transaction) => {
       signal.throwIfAborted();
       const { isPaused, outage } = this.#workers;
       if (isPaused || outage.hasFailedProbe || !attempts.every(({ message }) => statesOf(message).mayStart(message)))
@@ -82,8 +84,27 @@ export class HandlerTransactions {
     }, signal);
   }
 
+  /**
+   * Stores a retry letter and acknowledges its message in one transaction. Otherwise, a lost acknowledgement would leave
+   * two messages, and each would get its result. Without a commit, the message fails as if there were no retry topic.
+   */
+  forward({ loan, message }: LoanAttempt, retry: Required<ReconsumeOptions>): Promise<void> {
+    const states = statesOf(message);
+    states.failures.forward(loan);
+    const committed = this.#within(async (transaction) => {
+      states.manage(loan, transaction);
+      await states.loans.parts.letters.sendRetry(message, causeOf(loan), retry, transaction);
+      const mayJoin = loan.stage === "forwarding" && states.standings.verdictOn("transact", message) === "join";
+      if (!mayJoin || transaction.mayHaveDuplicates) return;
+      await states.acknowledgeIn(transaction, [message], "negative");
+      await transaction.commitNow();
+    });
+    const ended = committed.finally(() => states.onLetterRefused(loan));
+    return remember(message, ended);
+  }
+
   /** Calls `work` with a new transaction. Aborts it with `signal`, or if `work` leaves it open. */
-  async within(work: (transaction: CoordinatedTransaction) => Promise<void>, signal?: AbortSignal): Promise<void> {
+  async #within(work: (transaction: CoordinatedTransaction) => Promise<void>, signal?: AbortSignal): Promise<void> {
     const transaction = await this.#begin();
     transaction.isOfConsumer = true;
     const abort = async (): Promise<void> => {

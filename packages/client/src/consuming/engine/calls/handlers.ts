@@ -20,6 +20,8 @@ export interface HandlersParts extends Omit<WorkerParts, "queue" | "lateCalls"> 
 /** The application's code that a consumer calls: its message listener or the handler of `run`, and RxJS operators. */
 export class Handlers implements Engine {
   readonly lateCalls: LateCalls;
+  /** Set before work with transactions starts, because pages load their code on demand. */
+  transactionsClass: WorkerParts["transactionsClass"];
   // Only the worker of a queue has these three.
   /** Throws for a call or an option that the consumer does not support. */
   declare readonly checkRun?: (call: string, options: unknown) => void;
@@ -91,7 +93,8 @@ export class Handlers implements Engine {
   }
 
   async start(work: MessageWork | BatchWork): Promise<WorkFailure | undefined> {
-    const parts = { queue: this.#parts.inbox.queue, lateCalls: this.lateCalls, ...this.#parts };
+    const { lateCalls, transactionsClass } = this;
+    const parts = { queue: this.#parts.inbox.queue, lateCalls, transactionsClass, ...this.#parts };
     const workers = work.batches === undefined ? new Workers(parts, work) : new BatchWorkers(parts, work);
     const ended = Promise.withResolvers<void>();
     const stop = (): void => workers.stop();

@@ -18,7 +18,7 @@ import type { Loan } from "../loans/loan.ts";
 import type { FailureStreak } from "../outages/failure-streak.ts";
 import type { OutageGate } from "../outages/outage-gate.ts";
 import { reportedOutage } from "../outages/outage-report.ts";
-import { forward, forwardIn, type OwnTransactions } from "../settling/forwarding.ts";
+import { forward } from "../settling/forwarding.ts";
 import { type MessageStates, statesOf } from "../settling/message-states.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "../way-in.ts";
 
@@ -28,7 +28,9 @@ export interface AttemptOwner {
   readonly outage: OutageGate;
   /** Whether a message that an outage has failed returns to the receiver queue. */
   readonly requeues: boolean;
-  readonly transactions: OwnTransactions | undefined;
+  readonly transactions:
+    | { forward(attempt: LoanAttempt, retry: Required<ReconsumeOptions>): Promise<void> }
+    | undefined;
   readonly streak: FailureStreak;
   stop(interrupted: readonly LoanAttempt[], failure: WorkFailure): void;
   /** Makes the end of the work wait for the broker to confirm an acknowledgement. */
@@ -335,7 +337,7 @@ export class LoanAttempt implements Attempt {
     const { transactions } = this.#owner;
     // A dead letter needs no transaction, because it gets no result.
     return transactions !== undefined && hasRetriesLeft(message)
-      ? forwardIn(transactions, this.#loan, message, options)
+      ? transactions.forward(this, options)
       : forward(message, options);
   }
 

@@ -13,7 +13,7 @@ import { FailureStreak } from "../outages/failure-streak.ts";
 import { OutageGate } from "../outages/outage-gate.ts";
 import { putBack, statesOf } from "../settling/message-states.ts";
 import type { Work, WorkFailure } from "../way-in.ts";
-import { HandlerTransactions } from "./handler-transactions.ts";
+import type { HandlerTransactions } from "./handler-transactions.ts";
 import { type AttemptOwner, LoanAttempt } from "./loan-attempt.ts";
 import { type Call, type LateCalls, SlowCalls } from "./slow-calls.ts";
 
@@ -28,6 +28,7 @@ export interface WorkerParts {
   readonly context: ClientContext;
   readonly options: ResolvedConsumerOptions;
   readonly beginTransaction: BeginTransaction | undefined;
+  readonly transactionsClass?: typeof HandlerTransactions | undefined;
   /** The source of the messages. An operator has none. */
   readonly queue: ReceiveQueue | undefined;
   readonly lateCalls: LateCalls;
@@ -93,9 +94,9 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
     });
     this.streak = new FailureStreak(parts.context, () => !this.outage.isOn && !this.isStopped && hasWork());
     this.slowCalls = new SlowCalls(parts.context, this.#checkCalls);
-    const { transactionTimeoutMs } = work;
+    const { transactionTimeoutMs: ms } = work;
     this.transactions =
-      transactionTimeoutMs === undefined ? undefined : new HandlerTransactions(parts, transactionTimeoutMs, this);
+      ms === undefined ? undefined : parts.transactionsClass && new parts.transactionsClass(parts, ms, this);
   }
 
   /** Applies the options of a consumer. An operator can serve several, and keeps the order that one of them needs. */

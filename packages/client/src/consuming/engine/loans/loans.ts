@@ -31,7 +31,7 @@ export interface MessageParts {
   readonly inbox: Inbox;
   readonly hooks: ConsumerHooks;
   readonly letters: Letters;
-  readonly loopWatch: LoopWatch;
+  readonly loopWatch: LoopWatch | undefined;
   /** Reports each attempt that ends. */
   readonly changes: Changes;
   /** Called when the application no longer has a message that it had received. */
@@ -293,7 +293,7 @@ export class Loans {
   unsettle(place: AckPlace): void {
     if (!this.partition.options.durable) return;
     this.table.receive(place);
-    this.parts.loopWatch.onWork();
+    this.parts.loopWatch?.onWork();
   }
 
   settle(place: AckPlace): void {

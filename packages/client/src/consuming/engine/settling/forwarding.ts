@@ -1,6 +1,5 @@
 // Ends the attempt of a delivery with a letter. If that cannot be stored, these functions fail the attempt and reject.
 
-import type { CoordinatedTransaction } from "../../../coordinators/coordinated-transaction.ts";
 import type { ReconsumeOptions } from "../../options/reconsume-options.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import type { LetterCause } from "../../subscription/letters/letter-reason.ts";
@@ -9,12 +8,6 @@ import { REASONS } from "./failed-messages.ts";
 import { statesOf } from "./message-states.ts";
 
 type Retry = Required<ReconsumeOptions>;
-
-/** Begins the transactions that a consumer needs itself. */
-export interface OwnTransactions {
-  /** Calls `work` with a new transaction, and aborts it if `work` leaves it open. */
-  within(work: (transaction: CoordinatedTransaction) => Promise<void>): Promise<void>;
-}
 
 /** Stores a retry letter, or without `retry` a dead letter, and then acknowledges the message. */
 export function forward(message: ReceivedMessage, retry: Retry | undefined, cumulative = false): Promise<void> {
@@ -33,27 +26,8 @@ export function forward(message: ReceivedMessage, retry: Retry | undefined, cumu
   }
 }
 
-/**
- * Stores a retry letter and acknowledges its message in one transaction. Otherwise, a lost acknowledgement would leave
- * two messages, and each would get its result. Without a commit, the message fails as if there were no retry topic.
- */
-export function forwardIn(own: OwnTransactions, loan: Loan, message: ReceivedMessage, retry: Retry): Promise<void> {
-  const states = statesOf(message);
-  states.failures.forward(loan);
-  const committed = own.within(async (transaction) => {
-    states.manage(loan, transaction);
-    await states.loans.parts.letters.sendRetry(message, causeOf(loan), retry, transaction);
-    const mayJoin = loan.stage === "forwarding" && states.standings.verdictOn("transact", message) === "join";
-    if (!mayJoin || transaction.mayHaveDuplicates) return;
-    await states.acknowledgeIn(transaction, [message], "negative");
-    await transaction.commitNow();
-  });
-  const ended = committed.finally(() => states.onLetterRefused(loan));
-  return remember(message, ended);
-}
-
 /** Keeps the result of a letter for later requests. After a failure, the application can ask again. */
-function remember(message: ReceivedMessage, result: Promise<void>): Promise<void> {
+export function remember(message: ReceivedMessage, result: Promise<void>): Promise<void> {
   const { letters } = statesOf(message).standings;
   letters.set(message, result);
   result.catch(() => letters.delete(message));
@@ -87,6 +61,6 @@ function send(message: ReceivedMessage, retry: Retry | undefined, cause: LetterC
   return retry === undefined ? letters.sendDead(message, cause) : letters.sendRetry(message, cause, retry);
 }
 
-function causeOf(loan: Loan): LetterCause {
+export function causeOf(loan: Loan): LetterCause {
   return { reason: loan.detail?.reason ?? REASONS.negative, attempts: loan.failures + 1 };
 }

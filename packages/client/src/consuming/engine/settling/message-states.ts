@@ -16,7 +16,7 @@ import type { Engine, Reservation } from "../way-in.ts";
 import { DelayedMessages } from "./delayed-messages.ts";
 import { FailedMessages } from "./failed-messages.ts";
 import { OldCalls } from "./old-calls.ts";
-import { RepeatedCalls } from "./repeated-calls.ts";
+import type { RepeatedCalls } from "./repeated-calls.ts";
 import { SubscriptionWatch } from "./subscription-watch.ts";
 import type { TransactionMembers } from "./transaction-members.ts";
 
@@ -51,10 +51,9 @@ export class MessageStates implements MessageSink {
   readonly loans: Loans;
   /** Limits the time for which a failed call keeps its worker while its letter is on its way. Only a queue does so. */
   declare readonly limitLetter?: (stored: Promise<void>) => Promise<unknown>;
-  readonly #parts: MessageParts;
   readonly #oldCalls: OldCalls;
   #members: TransactionMembers | undefined;
-  readonly #repeatedCalls: RepeatedCalls;
+  readonly #repeatedCalls: RepeatedCalls | undefined;
   readonly #delayed: DelayedMessages;
   /** The unacknowledged messages of a non-durable subscription by their ids, because a retry needs the payload. */
   readonly #byId: WeakMap<AckPlace, ReceivedMessage> | undefined;
@@ -67,28 +66,31 @@ export class MessageStates implements MessageSink {
   /** Whether a handler has ever got a transaction from the consumer. */
   #isManaging = false;
 
-  constructor(queue: PartitionQueue, parts: MessageParts) {
+  constructor(queue: PartitionQueue, parts: MessageParts & { readonly repeatsClass?: typeof RepeatedCalls }) {
     this.partition = queue.partition;
     this.engine = parts.engine;
     this.hooks = parts.hooks;
-    this.#parts = parts;
     this.loans = new Loans(queue, parts, (due) => this.failures.onDue(due));
     this.standings = this.loans.standings;
     this.#byId = this.loans.canRedeliver && !this.loans.comesAgain ? new WeakMap() : undefined;
     this.watch = new SubscriptionWatch(this.loans);
     this.failures = new FailedMessages(this.loans, this.watch);
     this.#oldCalls = new OldCalls(this.loans);
-    this.#repeatedCalls = new RepeatedCalls(this.loans);
-    this.loans.onAcknowledging = (place) => this.#repeatedCalls.onAcknowledged(place);
+    this.#repeatedCalls = parts.repeatsClass && new parts.repeatsClass(this.loans);
+    this.loans.onAcknowledging = (place) => this.#repeatedCalls?.onAcknowledged(place);
     this.#delayed = new DelayedMessages(this.loans);
   }
 
   get owesAcknowledgements(): boolean {
-    return this.#oldCalls.isOwing;
+    return this.#oldCalls.owed !== undefined;
   }
 
   get unsettled(): number {
     return this.loans.table.unsettled;
+  }
+
+  get isDraining(): boolean {
+    return this.loans.isDraining;
   }
 
   /** Lists the unsettled messages for a test cluster. */
@@ -112,12 +114,12 @@ export class MessageStates implements MessageSink {
 
   deliver(messages: readonly ReceivedMessage[]): void {
     const { loans } = this;
-    const { inbox, context } = this.#parts;
+    const { inbox, context } = this.loans.parts;
     const first = messages[0] as ReceivedMessage;
     this.#oldCalls.onDelivered(messages);
     if (loans.isDraining) return;
     this.watch.onDelivered();
-    this.#repeatedCalls.onDelivered(messages);
+    this.#repeatedCalls?.onDelivered(messages);
     const isRepeated = loans.canRedeliver && loans.history.onEntry(first);
     // The broker delays messages only on Shared and Key_Shared subscriptions, and Pulsar 2.10 none of a transaction.
     // It can also deliver them a second early, which a queue does not accept.
@@ -164,10 +166,10 @@ export class MessageStates implements MessageSink {
 
   onLost(what: "activeRole" | "attachment" | "connection"): void {
     const { partition, history, table, comesAgain } = this.loans;
-    this.#parts.changes.notify();
+    this.loans.parts.changes.notify();
     history.forgetAcknowledged();
     if (!comesAgain) return;
-    if (what !== "activeRole" && partition.connected) this.#repeatedCalls.onEnded(what === "connection");
+    if (what !== "activeRole" && partition.connected) this.#repeatedCalls?.onEnded(what === "connection");
     partition.skipped(partition.dropReceived());
     this.standings.onTakenBack();
     const isWorking = this.#processor?.isStopped === false || table.all().some(({ attempt }) => attempt !== undefined);
@@ -188,10 +190,10 @@ export class MessageStates implements MessageSink {
     // 3. The application acknowledges message 2 cumulatively, which must not include message 1.
     if (!this.#delayed.hasHeld) this.#passedUpTo = undefined;
     this.#oldCalls.onMoved();
-    this.#repeatedCalls.onEnded(false);
+    this.#repeatedCalls?.onEnded(false);
     this.#delayed.onMoved();
     loans.history = new DeliveryHistory();
-    this.#parts.onSettled();
+    this.loans.parts.onSettled();
   }
 
   /** Nothing will settle the messages that the engine has, so a drain waits only for their calls. The application settles its own. */
@@ -206,8 +208,8 @@ export class MessageStates implements MessageSink {
     this.loans.timers.clear();
     this.loans.queue.onEnded();
     for (const loan of this.loans.table.all()) this.loans.enter(loan, "released");
-    this.#parts.onPartitionEnded();
-    this.#parts.changes.notify();
+    this.loans.parts.onPartitionEnded();
+    this.loans.parts.changes.notify();
   }
 
   // ---- towards the application
@@ -250,7 +252,7 @@ export class MessageStates implements MessageSink {
     const loan = this.#loanOf(message);
     loan.processor = processor;
     if (this.failures.remainingMs(loan) > 0) {
-      this.#parts.inbox.queue.unclaim(message);
+      this.loans.parts.inbox.queue.unclaim(message);
       this.#resumeDelay(loan, "waiting");
       this.partition.skipped(1);
     } else if (awaitsKey) this.loans.enter(loan, "claimed");
@@ -305,7 +307,7 @@ export class MessageStates implements MessageSink {
   holdBack(loan: Loan): void {
     const message = loan.message as ReceivedMessage;
     const copy = message.again(message.redeliveryCount);
-    if (loan.stage === "reserved") this.#parts.inbox.onReturned(copy);
+    if (loan.stage === "reserved") this.loans.parts.inbox.onReturned(copy);
     this.loans.unqueue(loan);
     loan.link(copy);
     this.loans.enter(loan, "ready");
@@ -313,7 +315,7 @@ export class MessageStates implements MessageSink {
 
   /** Starts an attempt for a message of a processor. Returns the message that the application receives. */
   start(loan: Loan, attempt: object): ReceivedMessage {
-    const { inbox } = this.#parts;
+    const { inbox } = this.loans.parts;
     const { stage } = loan;
     const message = loan.message as ReceivedMessage;
     this.#processor = loan.processor;
@@ -333,7 +335,7 @@ export class MessageStates implements MessageSink {
 
   /** Records that the application's code has returned. A failed transaction takes effect now. */
   finish(loan: Loan, attempt: object): void {
-    this.#parts.changes.notify();
+    this.loans.parts.changes.notify();
     if (loan.attempt !== attempt) {
       this.standings.timedOut.delete(attempt);
       return;
@@ -413,7 +415,7 @@ export class MessageStates implements MessageSink {
       loans.acknowledged(delivery, loans.find(delivery));
       return this.partition.acks.notSent();
     }
-    this.#repeatedCalls.onAcknowledged(delivery, true);
+    this.#repeatedCalls?.onAcknowledged(delivery, true);
     // Without a timer, `finish` repeats the message or leaves it to the broker.
     this.pauseTimeout(delivery, true);
     loans.settle(delivery);

@@ -27,7 +27,7 @@ export class OldCalls {
   /** The entries whose acknowledgements were unsent, and the keys that other messages have started again since. */
   #unsent: { readonly entries: Set<string>; readonly keys: Set<string | undefined>; deliveries: number } | undefined;
   /** The keys of the messages and entries whose acknowledgements wait for their next delivery, and the last of them. */
-  #owed: { readonly places: Set<string>; last: ChunkPlace } | undefined;
+  owed: { readonly places: Set<string>; last: ChunkPlace } | undefined;
   /** The monotonic time at which the broker last started again. */
   #startedMs = 0;
 
@@ -35,14 +35,10 @@ export class OldCalls {
     this.#loans = loans;
   }
 
-  get isOwing(): boolean {
-    return this.#owed !== undefined;
-  }
-
   /** Called before a drain. If the broker has had its chance to repeat a message, another consumer has got that. */
   onDraining(): void {
     const { connected, exhausted } = this.#loans.partition;
-    if (connected && !exhausted && this.#nowMs() - this.#startedMs >= REPEATS_MS) this.#owed = undefined;
+    if (connected && !exhausted && this.#nowMs() - this.#startedMs >= REPEATS_MS) this.owed = undefined;
   }
 
   onRedelivering(): void {
@@ -88,29 +84,26 @@ export class OldCalls {
   }
 
   onDelivered(messages: readonly ReceivedMessage[]): void {
-    if (this.#loans.standings.undecided.size > 0 || this.#unsent !== undefined) this.#decide(messages);
-    if (this.#owed !== undefined) this.#settleOwed(messages, this.#owed.places, this.#owed.last);
-  }
-
-  #decide(messages: readonly ReceivedMessage[]): void {
-    for (const message of messages) {
+    const { undecided } = this.#loans.standings;
+    for (const message of undecided.size > 0 || this.#unsent !== undefined ? messages : []) {
       if (this.#isFinished(message)) {
         this.#loans.history.onAcknowledged(message);
         continue;
       }
       const key = laneKeyOf(message) as string;
-      const waiting = this.#loans.standings.undecided.get(key);
-      this.#loans.standings.undecided.delete(key);
+      const waiting = undecided.get(key);
+      undecided.delete(key);
       if (waiting?.every((one) => comparePlaces(message, one) < 0) === true) this.#onRewound(waiting);
     }
+    if (this.owed !== undefined) this.#settleOwed(messages, this.owed.places, this.owed.last);
   }
 
   /** Records an acknowledgement that waits for the next delivery of the message or entry with the key `place`. */
   onDeferred({ ledgerId, entryId }: ChunkPlace, place: string): void {
     const entry = { ledgerId, entryId };
-    this.#owed ??= { places: new Set(), last: entry };
-    this.#owed.places.add(place);
-    if (compareEntries(entry, this.#owed.last) > 0) this.#owed.last = entry;
+    this.owed ??= { places: new Set(), last: entry };
+    this.owed.places.add(place);
+    if (compareEntries(entry, this.owed.last) > 0) this.owed.last = entry;
   }
 
   /** Acknowledges the owed messages of an entry during a drain. Otherwise, the consumer does that when it admits them. */
@@ -123,7 +116,7 @@ export class OldCalls {
     if (isDraining) for (const message of finished) partition.acknowledger.repeat(message);
     const isPart = owed.length > 0 && owed.length < messages.length && partition.repeatsBatches;
     if (isPart || finished.length < owed.length) void partition.acks.drop();
-    if (places.size === 0) this.#owed = undefined;
+    if (places.size === 0) this.owed = undefined;
     // A Key_Shared broker can still deliver a message behind later ones of other keys.
     else if (compareEntries(first, last) >= 0 && !(isDraining && isShared)) this.#giveUp();
     if (isDraining) parts.changes.notify();
@@ -131,8 +124,8 @@ export class OldCalls {
 
   /** Stops waiting for the owed messages. A drain then reports that it has not finished. */
   #giveUp(): void {
-    if (this.#owed !== undefined) void this.#loans.partition.acks.drop();
-    this.#owed = undefined;
+    if (this.owed !== undefined) void this.#loans.partition.acks.drop();
+    this.owed = undefined;
   }
 
   /** Returns whether a delivery only lacks its unsent acknowledgement, and follows no other message of its key. */
@@ -159,7 +152,7 @@ export class OldCalls {
   #onRewound(messages: readonly ReceivedMessage[]): void {
     for (const message of messages) {
       this.#loans.standings.outOfOrder.set(message, true);
-      if (this.#owed?.places.has(placeKey(message))) void this.#loans.partition.acks.drop();
+      if (this.owed?.places.has(placeKey(message))) void this.#loans.partition.acks.drop();
       this.#loans.history.forgetAcknowledgement(message);
     }
   }

@@ -42,7 +42,7 @@ export class RepeatedCalls {
   /** Called when an attachment or its position has ended. */
   onEnded(isConnectionLost: boolean): void {
     const { parts, partition, history, standings } = this.#loans;
-    const standstills = isConnectionLost ? parts.loopWatch.onConnectionLost(partition.topic) : this.#standstills;
+    const standstills = (isConnectionLost && parts.loopWatch?.onConnectionLost(partition.topic)) || this.#standstills;
     this.#upTo = standstills > this.#standstills ? { ...history.last } : undefined;
     this.#standstills = standstills;
     // A message that has not come in this attachment has been acknowledged, so its key will not start with it.
