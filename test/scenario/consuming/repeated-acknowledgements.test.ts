@@ -100,6 +100,22 @@ describe.each(inTurns(1, 2, UNORDERED))("the worker of $kind", ({ subscription, 
       expect(calls).toEqual(["a", "b", "c", "a", "b", "c"]);
     }));
 
+  it("repeats an acknowledgement that it has written between two pings, if only the first one is answered", () =>
+    simulated(async (scene) => {
+      const { calls } = await start(scene, { keepAliveIntervalMs: 2000 });
+      {
+        using pings = scene.cluster.faults.commands.delay("PING", 3000);
+        using _lost = scene.cluster.faults.commands.drop("ACK", { topic: "jobs" });
+        while (pings.hits === 0) await scene.sleep(100);
+        await send(scene, "a");
+        await scene.sleep(2800);
+        expect(pings.hits).toBeGreaterThan(1);
+        scene.simulation.network.cut("worker");
+      }
+      await scene.sleep(3000);
+      expect([calls, await scene.backlog(subscription, "jobs")]).toEqual([["a"], 0]);
+    }));
+
   it("drains at once while it is idle and its broker is down", () =>
     simulated(async (scene) => {
       const { worker } = await start(scene);
@@ -186,6 +202,27 @@ describe("a worker that keeps the order of keys", () => {
         expect([await backlog("s", "states"), await read("states-s-DLQ")]).toEqual([0, []]);
       }, SHORT_KEEP_ALIVE),
   );
+
+  it("calls the handler for a new cluster's message that has the id and the key of a blocking one", () =>
+    simulated(async ({ start, createTopic, sender, sleep, cluster, backlog }) => {
+      await createTopic("states");
+      const { client, block } = start("worker");
+      const written = [];
+      const secondStop = Promise.withResolvers();
+      void (await client.subscribe({ ...oneAttempt, initialPosition: "Earliest" })).run((message) => {
+        written.push(message.text());
+        if (message.text() === "old") block(SHORT_BLOCK_MS);
+        if (written.length === 2) secondStop.resolve();
+      });
+      const oldId = await sender.send("states", "old", { key: "a" });
+      await secondStop.promise;
+      await sleep(5000);
+      await cluster.restore();
+      await createTopic("states");
+      expect(String(await sender.send("states", "new", { key: "a" }))).toBe(String(oldId));
+      await sleep(6000);
+      expect([written, await backlog("s", "states")]).toEqual([["old", "old", "new"], 0]);
+    }, SHORT_KEEP_ALIVE));
 
   it("writes a key again after two lost connections, because another worker can have written an older value", () =>
     simulated(async ({ start, createTopic, send, sleep, cluster, simulation, backlog }) => {

@@ -24,6 +24,21 @@ describe("a drain whose calls meet an unload", () => {
     }),
   );
 
+  it.each([
+    ["the last", [1]],
+    ["each", [0, 1]],
+  ])("acknowledges a call in %s of two partitions", (_, partitions) =>
+    simulated(async (scene) => {
+      const words = partitions.map((partition) => `call${partition}`);
+      const old = await startOld(scene, words.join(" "), { partitions: 2 });
+      for (const partition of partitions)
+        await scene.sender.send(`orders-partition-${partition}`, `call${partition}`, { key: `key${partition}` });
+      await old.drain();
+      expect([(await old.finish()).drained, old.calls.toSorted()]).toEqual([true, words]);
+      expect(await scene.backlog("s", "orders")).toBe(0);
+    }),
+  );
+
   it("acknowledges only the finished part of a batch", () =>
     simulated(async (scene) => {
       const old = await startOld(scene, "a1");
