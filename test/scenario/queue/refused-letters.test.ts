@@ -42,6 +42,18 @@ describe("a job whose retry letter is refused", () => {
     }, PULSAR),
   );
 
+  it("waits longer after each negative acknowledgement", () =>
+    simulated(async (scene) => {
+      const { work, send } = await startRefusing(scene, { attempts: 3, retryBackoff: (retry) => [2000, 4000][retry] });
+      await limitDelays(scene, 1500);
+      const { calls, startsMs } = await work("worker", (message, worker) => worker.negativeAcknowledge(message));
+      await send("print");
+      await scene.sleep(7500);
+      expect(calls).toEqual(["print", "print#2", "print#3!"]);
+      expect(startsMs.slice(1).map((ms, i) => Math.floor((ms - startsMs[i]) / 1000))).toEqual([2, 4]);
+      expect(await scene.read(DEAD)).toMatchObject([{ properties: { DEAD_LETTER_ATTEMPTS: "3" } }]);
+    }, PULSAR));
+
   it("passes the whole count to the next worker in its next letter", () =>
     simulated(async (scene) => {
       const { work, send } = await startRefusing(scene, {

@@ -138,6 +138,32 @@ describe("reconsumeLater", () => {
     },
   );
 
+  it.each(["stored", "on its way"])(
+    "only acknowledges earlier messages if it is cumulative and the letter is already %s",
+    async (state) => {
+      const { broker, consumer, clock, next } = await start({ type: "Failover" });
+      await next();
+      const message = await next();
+      const first = consumer.reconsumeLater(message);
+      if (state === "stored") await first;
+      await Promise.all([first, consumer.reconsumeLaterCumulative(message)]);
+      await clock.advance(100);
+      const cumulative = broker.of(CommandType.ACK).filter(({ ackType }) => ackType === 1);
+      expect([broker.sent.length, cumulative.map(({ messageId }) => messageId?.[0]?.entryId)]).toEqual([1, [1]]);
+    },
+  );
+
+  it("rejects each request that shares a refused letter, and acknowledges nothing", async () => {
+    const { broker, consumer, clock, next } = await start({ type: "Failover" });
+    broker.refuse(CommandType.PRODUCER, ServerError.AuthorizationError);
+    await next();
+    const message = await next();
+    const requests = [consumer.reconsumeLater(message), consumer.reconsumeLaterCumulative(message)];
+    expect(await Promise.all(requests.map(outcome))).toEqual(["AuthorizationError", "AuthorizationError"]);
+    await clock.advance(100);
+    expect(broker.of(CommandType.ACK)).toEqual([]);
+  });
+
   it("also acknowledges earlier messages if it is cumulative", async () => {
     const { broker, consumer, clock, next } = await start({ type: "Failover" });
     await next();
