@@ -72,6 +72,23 @@ describe.each(inTurns(1, 2, UNORDERED))("the worker of $kind", ({ subscription, 
       expect(calls).toEqual(["old1", "old2", "old3", "new1", "new2", "new3"]);
     }));
 
+  it("processes the messages of a snapshot again after each restore", () =>
+    simulated(async (scene) => {
+      await create(scene);
+      await scene.admin.subscriptions.create("jobs", "history", "earliest");
+      await send(scene, "a b");
+      const snapshot = await scene.cluster.snapshot();
+      const worker = await scene.start("worker").client.subscribe(options);
+      const calls = [];
+      void worker.run((message) => void calls.push(message.text()));
+      for (const _ of [1, 2]) {
+        await scene.sleep(3000);
+        await scene.cluster.restore(snapshot);
+      }
+      await scene.sleep(3000);
+      expect(calls.join("")).toBe("ababab");
+    }));
+
   it("does not undo a rewind, even if it loses its connection afterwards", () =>
     simulated(async (scene) => {
       const { worker, calls } = await start(scene);

@@ -274,6 +274,8 @@ export class RunningCluster implements Cluster {
     const ports = brokers.map(({ listeners }) => listeners.ports);
     const connections = brokers.flatMap(({ broker }) => [...broker.connections]);
     openConsumers.onRestoring(connections, this.#runtime.clock.monotonicMs());
+    // After a mere loss of its connection, a Shared consumer would acknowledge the snapshot's messages again.
+    for (const connection of connections) connection.dismissSharedConsumers();
     // Kill the brokers instead of closing them, because nothing that they would store is needed any more.
     await Promise.all(brokers.map((_, index) => faults.broker(index).kill()));
     await closeParts(this.#parts);

@@ -1,6 +1,7 @@
 import {
   type Command,
   type CommandConnect,
+  CommandSubscribeSubType,
   CommandType,
   createFrameDecoder,
   FRAME_PADDING,
@@ -269,6 +270,14 @@ export class BrokerConnection implements ClientConnection, ChannelSink, FrameSin
     this.#state = { kind: "closing" };
     this.#output.flush();
     this.channel.close();
+  }
+
+  dismissSharedConsumers(): void {
+    const shared = [...this.consumers.open()].filter(
+      ({ consumer }) => consumer.options.type === CommandSubscribeSubType.Shared,
+    );
+    for (const { consumer } of shared) this.session.closeConsumer(consumer.options.consumerId);
+    if (shared.length > 0) this.close();
   }
 
   /** Cuts the connection at once. The client learns no reason. */

@@ -27,6 +27,8 @@ export interface ClientConnection {
   readonly readPauses: ReadPauses;
   /** Sends queued output, then closes the connection. */
   close(): void;
+  /** Closes the consumers of Shared subscriptions as a rewind does, and then the connection if it had any. */
+  dismissSharedConsumers(): void;
   /** Closes the connection at once. */
   fail(reason: string): void;
   /** Disconnects the producers and consumers in some namespaces that are no longer allowed, and ends their watches. */
