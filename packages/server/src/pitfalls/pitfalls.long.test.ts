@@ -5,6 +5,7 @@ import { setTimeout } from "node:timers";
 import {
   type Consumer,
   type ConsumerOptions,
+  fixedKeys,
   MessageId,
   type ProducerMessage,
   type ProducerOptions,
@@ -199,6 +200,11 @@ describe("restarted-sequence-ids", () => {
     ["sends one other message with the id 0", rows("second", 0, 1), true],
     ["sends other messages from a stored id on", rows("second", 3, 9), true],
     ["repeats its last rows", rows("first", 3, 9), false],
+    [
+      "repeats its last rows with new labels",
+      rows("first", 3, 9).map((row) => ({ ...row, eventTime: 7, properties: { sentAt: "now" } })),
+      false,
+    ],
     ["continues after the stored id", rows("second", 5, 9), false],
     ["leaves its ids to a library that continues", ["a", "b"], false],
   ] as const)("judges a new producer that %s", async ([_, again, isFound], { pulsar: t }) => {
@@ -207,6 +213,16 @@ describe("restarted-sequence-ids", () => {
     await send(t, rows("other", 0, 2), { producerName: "cart" });
     await send(t, [...again], { producerName: "checkout" });
     expect(await codesOf(t)).toEqual(isFound ? ["restarted-sequence-ids"] : []);
+  });
+
+  it("spares a new producer that repeats its last rows with encryption", async ({ pulsar: t }) => {
+    await t.admin.namespaces.setPolicy("public/default", "deduplication", true);
+    const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    const cryptoKeyReader = fixedKeys({ publicKeys: { k: publicKey.export({ type: "spki", format: "pem" }) } });
+    const options = { producerName: "checkout", batchingEnabled: false, encryptionKeys: ["k"], cryptoKeyReader };
+    await send(t, rows("first", 1, 4), options);
+    await send(t, rows("first", 2, 6), options);
+    expect(await codesOf(t)).toEqual([]);
   });
 
   it("spares a producer that resends its first messages after a lost receipt", async ({ pulsar: t }) => {

@@ -1,6 +1,6 @@
 import type { Int64 } from "@pulsewire/protocol";
 import { BoundedMap } from "@pulsewire/runtime";
-import { contentOf } from "../seen/content.ts";
+import { bodyOf } from "../seen/content.ts";
 import type { SeenMessage } from "../seen/seen.ts";
 import { REMEMBERED_MAX, type Rule, type RuleContext } from "./rule.ts";
 
@@ -10,7 +10,8 @@ const REMEDY =
 
 /**
  * Finds a new producer whose first messages are dropped, because it starts below the id that is stored for its name.
- * Deduplication exists for a producer that repeats its last rows, so the content must differ, or the ids must start at 0.
+ * Deduplication exists for a producer that repeats its last rows, so the key or the payload must differ, or the ids must
+ * start at 0. A repeated row can have a new time or a new trace.
  */
 export function restartedSequenceIds({ report }: RuleContext): Rule {
   const contents = new BoundedMap<number>(REMEMBERED_MAX);
@@ -22,7 +23,7 @@ export function restartedSequenceIds({ report }: RuleContext): Rule {
       const repeats = (message: SeenMessage): boolean | undefined => {
         const id = message.metadata.sequenceId;
         const content = id === undefined ? undefined : contents.get(keyOf(id));
-        return content === undefined ? undefined : content === contentOf(message);
+        return content === undefined ? undefined : content === bodyOf(message);
       };
       let firstId: Int64 | undefined;
       let firstStoredId: Int64 | undefined;
@@ -30,10 +31,12 @@ export function restartedSequenceIds({ report }: RuleContext): Rule {
         stored({ sequenceId }) {
           firstStoredId ??= sequenceId;
         },
-        read(messages) {
+        read(messages, { metadata }) {
+          // Each encryption of a payload gives other bytes.
+          if (metadata.encryptionKeys.length > 0) return;
           for (const message of messages) {
             const id = message.metadata.sequenceId;
-            if (id !== undefined) contents.set(keyOf(id), contentOf(message));
+            if (id !== undefined) contents.set(keyOf(id), bodyOf(message));
           }
         },
         dropped(messages, { sequenceId }) {
