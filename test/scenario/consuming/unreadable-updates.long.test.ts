@@ -75,6 +75,20 @@ it.each([
   if (!("ada" in left)) expect(() => view.get("ada")).toThrow("CryptoError");
 });
 
+it("a batch of a customer whose key is erased leaves the values of other customers", async () => {
+  await using scene = await startLogged();
+  const { client } = scene;
+  for (const key of ["ada", "bob"]) await client.send(roles("old"), "admin", { key });
+  const view = await client.createTableView(ROLES);
+  await using producer = await client.createProducer({ topic: roles("new") });
+  for (const _ of [1, 2]) await Promise.all(["guest", "none"].map((role) => producer.send(role, { key: "gone" })));
+  await view.refresh();
+  for (const one of [view, await client.createTableView(ROLES)]) {
+    expect(() => one.get("gone")).toThrow("CryptoError");
+    expect(Object.fromEntries(one)).toEqual({ ada: "admin", bob: "admin" });
+  }
+});
+
 it.each([0, 2])("a batch that cannot be decrypted outdates the values of one of %i partitions", async (partitions) => {
   await using scene = await startLogged();
   const { t, client } = scene;
