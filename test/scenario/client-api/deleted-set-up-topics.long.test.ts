@@ -201,6 +201,15 @@ describe("a reconnection", () => {
     await sending;
   });
 
+  it("of an idle producer with a name does not leave that name to a standby", async () => {
+    const orders = owned("orders", 0, { producerName: "shop" });
+    await using t = await start({ topics: [orders] });
+    await t.createClient({ logger }).createProducer({ topic: orders });
+    await t.admin.topics.unload("orders");
+    await t.time.advance(500);
+    await expect(t.createClient({ logger }).createProducer({ topic: orders })).rejects.toThrow("ProducerBusy");
+  });
+
   it("needs no metadata store", async () => {
     const orders = owned("orders", 0);
     await using t = await start({ topics: [orders] });
