@@ -34,6 +34,23 @@ it.each([
   expect((await t.admin.topics.stats("pay")).subscriptions.s.msgBacklog).toBe(0);
 });
 
+it("a stored id covers the messages that have arrived behind one that cannot be decrypted", async () => {
+  await using scene = await startLogged();
+  const { t, client } = scene;
+  const consumer = await client.subscribe({
+    topic: "pay",
+    subscription: "s",
+    type: "Failover",
+    ...decryptingWith("old"),
+  });
+  const ids = [];
+  for (const topic of [NEW, OLD, OLD, OLD, OLD]) ids.push(await client.send(topic, "x"));
+  await t.settle();
+  await consumer.acknowledgeCumulative(ids[3]);
+  await consumer.close();
+  expect((await t.admin.topics.stats("pay")).subscriptions.s.msgBacklog).toBe(2);
+});
+
 it("an erased key stops no message of another key", async () => {
   await using scene = await startLogged();
   const { client } = scene;

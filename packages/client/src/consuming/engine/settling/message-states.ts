@@ -604,12 +604,13 @@ export class MessageStates implements MessageSink {
   #coveredOneByOne(place: AckPlace): AckPlace[] | undefined {
     const { table, timers, scheduled } = this.loans;
     const isBefore = (one: AckPlace): boolean => comparePlaces(one, place) < 0;
-    // A stored id can be ahead of the receiver queue. Only a delay must keep such messages out, unless keys are held back.
+    // A stored id can be ahead of the receiver queue. It covers the plain messages there, unless keys are held back.
     const isPlain = ({ entry, note }: ReceivedMessage): boolean =>
       entry.metadata.deliverAtTime === undefined && (note as Loan | undefined)?.failure === undefined;
+    const splits = this.partition.acknowledger.splitsMessage(place);
     const open = (): AckPlace[] => [
       ...table.unsettledPlaces(),
-      ...(this.#delayed.hasHeld && !this.#holdsBack ? [...this.queued()].filter(isPlain) : []),
+      ...((splits || this.#delayed.hasHeld) && !this.#holdsBack ? [...this.queued()].filter(isPlain) : []),
     ];
     if (this.#isHolding || this.#hasPassed(place)) {
       const own = table.get(place)?.attempt;
@@ -625,7 +626,7 @@ export class MessageStates implements MessageSink {
     }
     const hasEarly =
       timers.size + scheduled.size > 0 && table.all().some((loan) => loan.stage === "early" && isBefore(loan.place));
-    if (!hasEarly && !this.partition.acknowledger.splitsMessage(place)) return undefined;
+    if (!hasEarly && !splits) return undefined;
     const failed = table.all().flatMap((loan) => (loan.stage === "waiting" ? [loan.place] : []));
     return [...[...open(), ...failed].filter(isBefore), place];
   }
