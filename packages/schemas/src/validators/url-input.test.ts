@@ -11,6 +11,8 @@ it.each([
   ["red & blue 100%", "https://example.com/?q=red+%26+blue+100%25"],
   ["MAILTO:ada@example.com", "mailto:ada@example.com"],
   [42, "https://example.com/orders/42"],
+  ["Acme", "https://acme.example.com/"],
+  [{ host: "example.com", port: 443 }, "https://example.com/"],
   [{ host: "example.com", path: ["a", "b"], port: null }, "https://example.com/a/b"],
   [new URL("https://example.com/a"), "https://example.com/a?b=1"],
 ])("finds all of %j in %s", (input, href) => expect(keepsInput(new URL(href), input)).toBe(true));
@@ -31,4 +33,6 @@ it.each([
   ["\ud800", "https://example.com/"],
   [{ host: "example.com", password: "hunter2" }, "https://example.com/"],
   [new Set(["hunter2"]), "https://example.com/"],
+  [{ host: "example.com", port: 8443 }, "https://example.com/"],
+  ["443/secret", "https://example.com/"],
 ])("misses a part of %j in %s", (input, href) => expect(keepsInput(new URL(href), input)).toBe(false));

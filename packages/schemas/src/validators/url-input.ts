@@ -9,8 +9,11 @@ export function keepsInput(url: URL, input: unknown): boolean {
     return Object.values(input).every((part) => keepsInput(url, part));
   const text = String(hasOwnJson(input) ? input.toJSON() : input).trim();
   if (url.href.includes(text) || decoded(url.href).includes(text)) return true;
-  // The parser changes the spelling of a URL. The text can also lack its base or its scheme.
   const start = `${url.protocol}//`;
+  // The parser writes a host in lower case, and leaves a default port out.
+  if (url.hostname.includes(text.toLowerCase())) return true;
+  if (URL.parse(`${start}${url.hostname}:${text}`)?.href === `${url.origin}/`) return true;
+  // It also changes the spelling of a whole URL. The text can lack its base or its scheme.
   return hasParts(url, text) || hasParts(url, text, start + url.host) || hasParts(url, start + text);
 }
 
