@@ -58,3 +58,18 @@ it.each([
   await expect(sending).rejects.toMatchObject({ notStored: true });
   expect(await t.messages("orders")).toEqual([]);
 });
+
+it.each(["client", "producer"])(
+  "aborts a transaction in which an interceptor rejects a send of the %s",
+  async (way) => {
+    await using t = await startTestCluster({ clock: "virtual", network: "memory" });
+    const topic = defineTopic("orders", { schema: jsonSchema(), interceptors: [{ beforeSend }] });
+    const producer = await t.client.createProducer({ topic });
+    const transaction = await t.client.newTransaction();
+    const send = (value) =>
+      way === "client" ? t.client.send(topic, value, { transaction }) : producer.send({ value, transaction });
+    await Promise.allSettled([GOOD, BAD].map(send));
+    await expect(transaction.commit()).rejects.toThrow("TransactionHasFailedOperation");
+    expect(await t.messages("orders")).toEqual([]);
+  },
+);
