@@ -91,6 +91,19 @@ describe.each([
       expect([[...got].sort(), waitsFor(client)]).toEqual([[...keys, "before"].sort(), []]);
     },
   );
+
+  it("a table view drops the keys of the deleted topic", async () => {
+    const orders = owned("orders", partitions);
+    await using t = await start({ ...options, topics: [orders] });
+    for (const key of ["a", "b", "c"]) await t.client.send(orders, "old", { key });
+    const view = await t.createClient({ logger }).createTableView({ topic: orders });
+    await remove(t, "orders", partitions);
+    await t.time.advance(5000);
+    await create(t, "orders", partitions);
+    for (const key of ["c", "d"]) await t.createClient({ logger }).send(orders, "new", { key });
+    await t.time.advance(70_000);
+    expect([...view.keys()].sort()).toEqual(["c", "d"]);
+  });
 });
 
 it("lets a pattern follow the deletion and the return of such a topic", async () => {
