@@ -7,6 +7,7 @@ import {
   TURNED_OFF,
 } from "@pulsewire/workbench/definitions/protections";
 import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
+import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import type { Planning } from "./planning.ts";
 import { joined, type Plan } from "./steps.ts";
 
@@ -26,7 +27,9 @@ async function planOfPolicy(
   policy: DeletingPolicy,
 ): Promise<Partial<Plan>> {
   const { name: topic, origin } = wanted;
-  const isNew = created.has(topic) || (await view.contents(topic)) === undefined;
+  const parts = (await view.contents(topic))?.parts ?? [];
+  // A run that has ended just after it created the topic has left it without subscriptions and messages.
+  const isNew = created.has(topic) || parts.every(({ stats }) => subscriptionsIn(stats).size + stats.storageSize === 0);
   const protection = protectionOf(wanted, policy, isNew);
   if (protection === "leave") return {};
   // One answer serves the whole namespace, and spares the requests for each topic.

@@ -1,4 +1,4 @@
-/** Warns if a plan adds deduplication under a backlog quota, because Pulsar counts the cursor of deduplication as backlog. */
+/** Warns of a backlog quota that deletes jobs, or that the cursor of a new deduplication can fill. */
 import { DEDUPLICATION_CURSOR } from "@pulsewire/protocol/reserved-names";
 import { formatBytes, formatDuration } from "@pulsewire/runtime/units";
 import type { WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
@@ -14,19 +14,34 @@ export async function quotaWarnings(
   wanted: WantedTopic,
   steps: readonly Step[],
 ): Promise<Remark[]> {
-  const { name: topic, origin } = wanted;
-  if (!(await addsDeduplication(planning, topic, steps))) return [];
-  const { destination_storage: size, message_age: age } = await planning.view.backlogQuotas(topic);
-  const limits = [
-    ...(size && size.policy !== EVICTING && size.limitSize >= 0 ? [formatBytes(size.limitSize)] : []),
-    ...(age && age.policy !== EVICTING && age.limitTime > 0 ? [formatDuration(age.limitTime * 1000)] : []),
-  ];
-  if (limits.length === 0) return [];
-  const message =
-    `The topic gets deduplication under a backlog quota of ${limits.join(" and ")} that blocks producers. The cursor ` +
-    `${DEDUPLICATION_CURSOR} counts toward the quota, and by default moves only after 1,000 entries or a few minutes. ` +
-    `If that can exceed the quota, raise it, or declare ${POLICY}: false in setup.policies.`;
-  return [{ topic, origin, cause: "quota", message }];
+  const { name: topic, origin, content } = wanted;
+  const messages: string[] = [];
+  const evicting = content === "jobs" && (await limitsOf(planning, topic, true));
+  if (evicting) {
+    messages.push(
+      `The queue has a backlog quota of ${evicting} with ${EVICTING}, which deletes its oldest waiting and delayed jobs. ` +
+        "Give the queue, its retry topic and its dead-letter topic a quota with producer_exception.",
+    );
+  }
+  const blocking = (await addsDeduplication(planning, topic, steps)) && (await limitsOf(planning, topic, false));
+  if (blocking) {
+    messages.push(
+      `The topic gets deduplication under a backlog quota of ${blocking} that blocks producers. The cursor ` +
+        `${DEDUPLICATION_CURSOR} counts toward the quota, and by default moves only after 1,000 entries or a few minutes. ` +
+        `If that can exceed the quota, raise it, or declare ${POLICY}: false in setup.policies.`,
+    );
+  }
+  return messages.map((message) => ({ topic, origin, cause: "quota", message }));
+}
+
+/** Resolves with the limits of the quotas that evict, or of the others. The text is empty if there are none. */
+async function limitsOf({ view }: Planning, topic: string, evicts: boolean): Promise<string> {
+  const { destination_storage: size, message_age: age } = await view.backlogQuotas(topic);
+  const isWanted = ({ policy }: { readonly policy: string }): boolean => (policy === EVICTING) === evicts;
+  return [
+    ...(size && isWanted(size) && size.limitSize >= 0 ? [formatBytes(size.limitSize)] : []),
+    ...(age && isWanted(age) && age.limitTime > 0 ? [formatDuration(age.limitTime * 1000)] : []),
+  ].join(" and ");
 }
 
 async function addsDeduplication({ view, created }: Planning, topic: string, steps: readonly Step[]): Promise<boolean> {

@@ -66,6 +66,14 @@ test("only warns of a TTL that reaches an existing queue, until the setup declar
   expect(await w.apply([queue({ messageTTL: 3600 })])).toMatchObject({ code: 0, warned: [] });
 });
 
+test("protects a queue that an interrupted run has only created, but not one with jobs", SETTINGS, async (w) => {
+  for (const name of ["jobs", "used"]) await w.admin.topics.create(name);
+  await w.client.send("used", "job");
+  const { off, warned } = await w.apply([queue(), defineQueue("used")], ["--dry-run"]);
+  const ofTtl = (lines) => lines.filter((line) => /^(jobs|used) messageTTL/.test(line));
+  expect([off, warned].map(ofTtl)).toEqual([["jobs messageTTL"], ["used messageTTL"]]);
+});
+
 test("leaves declared policies alone", SETTINGS, async (w) => {
   const policies = { messageTTL: 600, [EXPIRY]: 30, [IDLE]: deleting("subscriptions_caught_up") };
   const { off, warned } = await w.apply([queue(policies), plain(policies)]);

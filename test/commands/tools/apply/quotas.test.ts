@@ -1,4 +1,4 @@
-import { defineQueue } from "@pulsewire/client";
+import { defineQueue, defineTopic } from "@pulsewire/client";
 import { expect, it } from "vitest";
 import { useHostedModules } from "../../../oracles/hosted-modules.ts";
 import { inWorld } from "../../../oracles/world.ts";
@@ -9,10 +9,11 @@ const quota = (policy, limitSize = 2_000_000, limitTime = -1) => ({ limitSize, l
 const queue = (name, deduplicationEnabled = undefined) =>
   defineQueue(name, { setup: { policies: { deduplicationEnabled } } });
 
-async function warned({ command }, module, flags = [], user = {}) {
+async function warned({ command }, module, flags = [], user = {}, subject = "pulsar.dedup") {
   const { stdout } = await command(["apply", host("shop", module), "--json", ...flags], user);
-  const own = JSON.parse(stdout).warnings.filter(({ cause }) => cause === "quota");
-  for (const { message } of own) expect(message).toContain("pulsar.dedup");
+  const own = JSON.parse(stdout).warnings.filter(
+    ({ cause, message }) => cause === "quota" && message.includes(subject),
+  );
   return own.map(({ topic }) => topic.split("/").at(-1));
 }
 
@@ -26,6 +27,20 @@ it.each([
     await world.admin.namespaces.setBacklogQuota(NS, limit, type);
     const module = [queue("a"), queue("b", true), queue("c", false)];
     expect([await warned(world, module), await warned(world, module)]).toEqual([expected, []]);
+  }),
+);
+
+it.each([
+  [quota("consumer_backlog_eviction"), "destination_storage"],
+  [quota("consumer_backlog_eviction", -1, 60), "message_age"],
+])("under %j of the type %s, warns of each queue until it has another quota", (limit, type) =>
+  inWorld({}, async (world) => {
+    await world.admin.namespaces.setBacklogQuota(NS, limit, type);
+    const module = [queue("a"), queue("b"), defineTopic("plain", { setup: { policies: { compactionThreshold: 1 } } })];
+    const evicted = () => warned(world, module, [], {}, "deletes its oldest");
+    expect(await evicted()).toEqual(["a", "b"]);
+    await world.admin.topics.setBacklogQuota("a", { ...limit, policy: "producer_exception" }, type);
+    expect(await evicted()).toEqual(["b"]);
   }),
 );
 
