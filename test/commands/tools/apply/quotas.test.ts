@@ -58,3 +58,16 @@ it("warns of the brokers' quota, also a role that sees it only on the new topic"
     expect(await warned(world, [queue("a")], ["--dry-run"])).toEqual(["a"]);
     expect(await warned(world, [queue("a")], [], { intercept })).toEqual(["a"]);
   }));
+
+it.each([
+  [{ backlogQuotaDefaultLimitGB: 2, backlogQuotaDefaultLimitBytes: 1024 }, "2.1 GB"],
+  [{ backlogQuotaDefaultLimitGB: 0.5 }, "537 MB"],
+  [{ backlogQuotaDefaultLimitBytes: 1024, backlogQuotaDefaultLimitSecond: 120 }, "1.0 kB and 2 min"],
+])("names the brokers' quota of %j as %s before the topic exists", (settings, limits) =>
+  inWorld(settings, async ({ command }) => {
+    const { stdout } = await command(["apply", host("shop", [queue("a")]), "--json", "--dry-run"]);
+    expect(JSON.parse(stdout).warnings).toMatchObject([
+      { cause: "quota", message: expect.stringContaining(`quota of ${limits} that`) },
+    ]);
+  }),
+);
