@@ -77,6 +77,22 @@ describe("a producer without a producerName", () => {
     expect(await outcomeOf(producer.send("0", { sequenceId: 0 }))).toBe("rejected");
   });
 
+  it("rejects the retry of each id of a batch that was never written, once a higher one is stored", async () => {
+    await using s = await start();
+    const producer = await s.client.createProducer({ topic: "t", sendTimeoutMs: 1000 });
+    const send = (sequenceId) => outcomeOf(producer.send(`${sequenceId}`, { sequenceId }));
+    await send(0);
+    const registration = s.t.cluster.faults.commands.hold("PRODUCER", { count: 1 });
+    s.t.cluster.faults.broker(0).disconnectClients();
+    await s.t.time.advance(500);
+    const [late] = await Promise.all([Promise.all([1, 2, 3].map(send)), s.t.time.advance(2000)]);
+    expect(late).toMatchObject(Array(3).fill({ code: "Timeout", notStored: true }));
+    registration.release();
+    await send(4);
+    expect((await Promise.all([0, 1, 2, 3, 4].map(send))).join(" ")).toBe("repeat rejected rejected rejected repeat");
+    expect(await textsOf(s)).toEqual(["0", "4"]);
+  });
+
   it.each([
     [9, "repeat"],
     [3, "rejected"],
