@@ -127,6 +127,29 @@ describe.each(["Key_Shared", "Exclusive"])("a message that blocks the event loop
     ));
 });
 
+it.each([0, 1, 2])("a blocking message ends in two ordered workers that share its key, behind %i others", (before) =>
+  simulated(async (scene) => {
+    await scene.createTopic("reports");
+    const written = [];
+    for (const node of ["first", "second"]) {
+      const { client, block } = scene.start(node);
+      const consumer = await client.subscribe({ topic: "reports", subscription: "s", type: "Shared" });
+      const handler = async (message) => {
+        written.push(message.text());
+        if (message.text().endsWith("!")) block(SHORT_BLOCK_MS);
+        else await scene.sleep(300);
+      };
+      void consumer.run(handler, { orderedByKey: true });
+    }
+    for (let i = 0; i < 120; i++) {
+      await scene.send("reports", i === before ? "a!" : `a${i}`);
+      await scene.sleep(500);
+    }
+    expect(countOf(written, "a!")).toBeLessThanOrEqual(6);
+    expect(await scene.backlog("s", "reports")).toBe(0);
+  }, SHORT_KEEP_ALIVE),
+);
+
 it("two messages that block the event loop end while three Failover workers pass their partitions on", () =>
   simulated(async (scene) => {
     const cell = { type: "Failover", way: "run" };

@@ -220,6 +220,29 @@ describe("a worker that keeps the order of keys", () => {
       }, SHORT_KEEP_ALIVE),
   );
 
+  it("ends with the newest value on a Shared subscription if a rewind meets its second stop", () =>
+    simulated(async ({ start, createTopic, send, sleep, admin }) => {
+      await createTopic("states");
+      const { client, block } = start("worker");
+      const written = [];
+      const secondStop = Promise.withResolvers();
+      const handler = (message) => {
+        written.push(message.text());
+        const stops = message.text() === "a3" ? countOf(written, "a3") : 0;
+        if (stops === 1 || stops === 2) block(SHORT_BLOCK_MS);
+        if (stops === 2) secondStop.resolve();
+      };
+      void (await client.subscribe({ ...options, type: "Shared" })).run(handler, { orderedByKey: true });
+      await send("states", "a1 a2");
+      await sleep(1500);
+      await send("states", "a3");
+      await secondStop.promise;
+      await sleep(5000);
+      await admin.subscriptions.resetCursor("states", "s", "earliest");
+      await sleep(6000);
+      expect(written.join(" ")).toBe("a1 a2 a3 a3 a1 a2 a3");
+    }, SHORT_KEEP_ALIVE));
+
   it("calls the handler for a new cluster's message that has the id and the key of a blocking one", () =>
     simulated(async ({ start, createTopic, sender, sleep, cluster, backlog }) => {
       await createTopic("states");

@@ -38,11 +38,12 @@ export class OldCalls {
   /** Called before a drain. If the broker has had its chance to repeat a message, another consumer has got that. */
   onDraining(): void {
     const { connected, exhausted } = this.#loans.partition;
-    if (connected && !exhausted && this.#nowMs() - this.#startedMs >= REPEATS_MS) this.owed = undefined;
+    const waitedMs = this.#loans.parts.context.runtime.clock.monotonicMs() - this.#startedMs;
+    if (connected && !exhausted && waitedMs >= REPEATS_MS) this.owed = undefined;
   }
 
   onRedelivering(): void {
-    this.#startedMs = this.#nowMs();
+    this.#startedMs = this.#loans.parts.context.runtime.clock.monotonicMs();
   }
 
   /** Called when another consumer has become the active one. That is no rewind, which would end the attachment. */
@@ -137,10 +138,6 @@ export class OldCalls {
     if (entries.has(entryKey(message)) && !keys.has(key)) return true;
     if (key !== undefined) keys.add(key);
     return false;
-  }
-
-  #nowMs(): number {
-    return this.#loans.parts.context.runtime.clock.monotonicMs();
   }
 
   #dropAll(): void {

@@ -1,7 +1,7 @@
 import type { Connection } from "../../../connection/connection.ts";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { fingerprintOf } from "../../partition/entries/fingerprint.ts";
-import { type AckPlace, compareEntries, placeKey } from "../../partition/entries/places.ts";
+import { type AckPlace, compareEntries, comparePlaces, placeKey, placeOf } from "../../partition/entries/places.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { laneKeyOf } from "../../subscription/letters/returned-letter.ts";
 import type { Loans } from "../loans/loans.ts";
@@ -9,12 +9,11 @@ import type { Loans } from "../loans/loans.ts";
 /** Maximum number of repeated messages to follow in one attachment. */
 const REPEATS_MAX = 10_000;
 
-interface Repeat {
+interface Repeat extends AckPlace {
   /** The position and the fingerprint, because another topic can have the same positions. */
   readonly id: string;
   /** A message without a key stands for itself. */
   readonly key: string;
-  readonly generation: number;
   /** Set by its acknowledgement. `position` is the `writtenBytes` of the connection at that time. */
   finished?: { readonly connection: Connection | undefined; readonly position: number };
 }
@@ -46,7 +45,7 @@ export class RepeatedCalls {
     this.#upTo = standstills > this.#standstills ? { ...history.last } : undefined;
     this.#standstills = standstills;
     // A message that has not come in this attachment has been acknowledged, so its key will not start with it.
-    const mayComeAgain = ({ finished, generation }: Repeat): boolean =>
+    const mayComeAgain = ({ finished, generation = 0 }: Repeat): boolean =>
       generation >= standings.before.takenBack && (finished?.position ?? 0) >= (finished?.connection?.provenBytes ?? 0);
     this.#repeats = new Map(this.#upTo && [...this.#repeats].filter(([, repeat]) => mayComeAgain(repeat)));
     this.#expected = Map.groupBy(this.#repeats.values(), ({ key }) => key);
@@ -64,23 +63,28 @@ export class RepeatedCalls {
 
   onDelivered(messages: readonly ReceivedMessage[]): void {
     if (!this.#isRepeat(messages[0] as ReceivedMessage)) return;
-    const { table, history, standings } = this.#loans;
+    const { table, history, standings, partition } = this.#loans;
+    // A Shared broker spreads a key over its consumers, so a message there only ends the wait for the later ones.
+    const isSpread = partition.options.type === "Shared";
     for (const message of messages) {
-      const place = placeKey(message);
-      const id = `${place}:${fingerprintOf(message.entry.metadata)}`;
+      const at = placeKey(message);
+      const id = `${at}:${fingerprintOf(message.entry.metadata)}`;
       const key = laneKeyOf(message) ?? id;
-      const next = this.#expected.get(key)?.shift();
+      const expected = this.#expected.get(key) ?? [];
+      const next = isSpread ? expected.find((one) => one.id === id) : expected.shift();
+      const stays = (one: Repeat): boolean => isSpread && comparePlaces(one, message) < 0;
       const running = table.get(message);
-      this.#repeats.delete(place);
-      if (this.#repeats.size < REPEATS_MAX) this.#repeats.set(place, { id, key, generation: message.generation });
-      if (next?.id !== id) this.#expected.delete(key);
+      this.#repeats.delete(at);
+      const repeat = { ...placeOf(message), id, key, generation: message.generation };
+      if (this.#repeats.size < REPEATS_MAX) this.#repeats.set(at, repeat);
+      if (next?.id !== id) this.#expected.set(key, expected.filter(stays));
       else if (next.finished !== undefined) {
         history.onAcknowledged(message);
         // The next call can lose this acknowledgement again.
         this.onAcknowledged(message);
       } else if (running?.attempt !== undefined) standings.outOfOrder.set(running.place, false);
       // Messages that have finished behind a failed one have no order to keep.
-      else if (!standings.is("failed", message)) this.#expected.delete(key);
+      else if (!standings.is("failed", message)) this.#expected.set(key, expected.filter(stays));
     }
   }
 
