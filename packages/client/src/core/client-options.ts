@@ -100,7 +100,9 @@ export interface PulsarClientOptions {
    * Time in ms without a message after which `client.send` closes a producer. 0 keeps them open, and registers them
    * again after each lost connection. Otherwise, an idle producer registers again only for its next message, so a
    * deleted topic stays deleted. Producers of `createProducer`, and those with a `producerName` or exclusive access,
-   * always register at once, and so recreate a deleted topic that has no `setup`. Default 60,000.
+   * register without a message, and so recreate a deleted topic that has no `setup`. If its broker closes an idle producer
+   * of a topic with a `setup`, the producer first waits 2 s for a deletion to end, unless it has a name or exclusive
+   * access. Default 60,000.
    */
   producerIdleTimeoutMs?: number;
   /** The advertised listener of the brokers to connect to. Default: the brokers' internal listener. */
