@@ -20,6 +20,13 @@ const ignore = () => undefined;
 const QUIET = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 const WAIT = { timeout: 60_000 };
 
+/** Pulsar 2.10.2 stops a forced deletion if the disconnection of a reader has removed its cursor first. */
+function deleted(remove) {
+  return remove().catch((error) =>
+    error.message.includes("CursorNotFoundException") ? deleted(remove) : Promise.reject(error),
+  );
+}
+
 /** @param start Resolves with a super user's `admin`, the `flags` of `apply`, and the `clientOptions` of a service. */
 function testDeletion(start): void {
   it("recreates no deleted topic for open clients, which continue after apply", async () => {
@@ -67,12 +74,12 @@ function testDeletion(start): void {
     await arrival("before");
 
     // A single partition comes back, because the topic still has its policies.
-    await admin.topics.delete(`${orders.name}-partition-1`, { force: true });
+    await deleted(() => admin.topics.delete(`${orders.name}-partition-1`, { force: true }));
     await sleep(3000);
     await expect.poll(() => client.health().disconnected, WAIT).toEqual([]);
 
-    await admin.topics.deletePartitioned(orders.name, { force: true });
-    for (const name of await topics()) await admin.topics.delete(name, { force: true });
+    await deleted(() => admin.topics.deletePartitioned(orders.name, { force: true }));
+    for (const name of await topics()) await deleted(() => admin.topics.delete(name, { force: true }));
     const stalled = () => (client.health().stalls ?? []).filter(({ reason }) => reason.includes("run pulsewire apply"));
     await expect.poll(() => stalled().length, WAIT).toBeGreaterThan(0);
     const sending = send("after");
