@@ -6,12 +6,17 @@ it("a Shared consumer remembers only its latest acknowledgements for a lost conn
     await createTopic("jobs");
     const producer = await sender.createProducer({ topic: "jobs", batchingEnabled: false, blockIfQueueFull: true });
     await Promise.all(Array.from({ length: 3500 }, (_, i) => producer.send(String(i))));
-    const worker = await start("worker").client.subscribe({ topic: "jobs", subscription: "s", type: "Shared" });
+    const { client, block } = start("worker");
+    const blocks = [2500];
+    const worker = await client.subscribe({ topic: "jobs", subscription: "s", type: "Shared" });
     const calls: number[] = [];
     {
       using _lost = cluster.faults.commands.drop("ACK", { topic: "jobs" });
-      void worker.run((message) => void calls.push(Number(message.text())));
-      await sleep(2000);
+      void worker.run((message) => {
+        if (blocks.length > 0) block(blocks.pop());
+        calls.push(Number(message.text()));
+      });
+      await sleep(5000);
     }
     expect(calls.splice(0)).toHaveLength(3500);
     simulation.network.cut("worker");

@@ -24,12 +24,17 @@ const UNORDERED = [
 ];
 
 describe.each(inTurns(1, 2, UNORDERED))("the worker of $kind", ({ subscription, create, options, topic }) => {
-  async function start(scene, clientOptions = {}) {
+  /** The worker's event loop stands still once, for the message `!`. */
+  async function start(scene, clientOptions = {}, blockMs = 2500) {
     await create(scene);
     await scene.admin.subscriptions.create("jobs", "history", "earliest");
-    const worker = await scene.start("worker", clientOptions).client.subscribe(options);
+    const { client, block } = scene.start("worker", clientOptions);
+    const worker = await client.subscribe(options);
     const calls = [];
-    void worker.run((message) => void calls.push(message.text()));
+    const blocks = [blockMs];
+    void worker.run((message) => void (message.text() === "!" ? block(blocks.pop() ?? 0) : calls.push(message.text())));
+    await send(scene, "!");
+    await scene.sleep(3500);
     return { worker, calls };
   }
 
@@ -57,6 +62,18 @@ describe.each(inTurns(1, 2, UNORDERED))("the worker of $kind", ({ subscription, 
       expect(await scene.backlog(subscription, "jobs")).toBe(0);
     }));
 
+  it("repeats no acknowledgement, and so reads no entry again, if its event loop has never stood still", () =>
+    simulated(async (scene) => {
+      const { calls } = await start(scene, {}, 0);
+      {
+        using _lost = scene.cluster.faults.commands.drop("ACK", { topic: "jobs" });
+        await send(scene, "a");
+      }
+      scene.simulation.network.cut("worker");
+      await scene.sleep(3000);
+      expect(calls).toEqual(["a", "a"]);
+    }));
+
   it("keeps the jobs of a new cluster that have the ids of finished ones", () =>
     simulated(async (scene) => {
       const { calls } = await start(scene);
@@ -66,6 +83,7 @@ describe.each(inTurns(1, 2, UNORDERED))("the worker of $kind", ({ subscription, 
       await scene.cluster.restore();
       await create(scene);
       await scene.admin.subscriptions.create("jobs", "history", "earliest");
+      await send(scene, "!");
       expect(await send(scene, "new1 new2 new3")).toEqual(oldIds);
       scene.simulation.resume("worker");
       await scene.sleep(5000);
@@ -98,7 +116,7 @@ describe.each(inTurns(1, 2, UNORDERED))("the worker of $kind", ({ subscription, 
       await scene.sleep(1000);
       scene.simulation.network.cut("worker");
       await scene.sleep(2000);
-      expect(await scene.backlog(subscription, "jobs")).toBe(3);
+      expect(await scene.backlog(subscription, "jobs")).toBe(4);
       worker.resume();
       await scene.sleep(1000);
       expect(calls).toEqual(["a", "b", "c", "a", "b", "c"]);

@@ -38,11 +38,12 @@ export class RepeatedCalls {
     this.#loans = loans;
   }
 
-  /** Called when an attachment or its position has ended. */
+  /** Called when an attachment or its position has ended. Only a standstill is worth the check that repeated acknowledgements need. */
   onEnded(isConnectionLost: boolean): void {
     const { parts, partition, history, standings } = this.#loans;
     const standstills = (isConnectionLost && parts.loopWatch?.onConnectionLost(partition.topic)) || this.#standstills;
     this.#upTo = standstills > this.#standstills ? { ...history.last } : undefined;
+    if (isConnectionLost && this.#upTo === undefined) partition.acks.forgetUnproven();
     this.#standstills = standstills;
     // A message that has not come in this attachment has been acknowledged, so its key will not start with it.
     const mayComeAgain = ({ finished, generation = 0 }: Repeat): boolean =>
