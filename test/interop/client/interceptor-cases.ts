@@ -31,7 +31,10 @@ export const INTERCEPTORS: readonly Case[] = [
         negativeAckRedeliveryDelayMs: 100,
         interceptors: [broken, receiving],
       });
-      const producer = await client.createProducer({ topic: t, interceptors: [broken, sending] });
+      const refusing = await client.createProducer({ topic: t, interceptors: [broken, sending] });
+      equal(await refusing.send("secret").catch((error) => error.code), "InvalidMessage", "result of the send");
+      const late = { onSendAcknowledgement: broken.beforeSend };
+      const producer = await client.createProducer({ topic: t, interceptors: [late, sending] });
       await producer.send("a");
       const [first] = await take(consumer, 1, { ack: false });
       if (first === undefined) throw new Error("no message");
