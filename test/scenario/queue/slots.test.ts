@@ -127,6 +127,7 @@ describe("the slots of a queue's worker", () => {
     const second = await work({ concurrency: 2 });
     void first.worker.close({ drain: true });
     await first.finish("long1", new UnavailableError("the printer is off"));
+    await q.pass(1000);
     expect(second.calls).toEqual(["long0", "long1"]);
   });
 

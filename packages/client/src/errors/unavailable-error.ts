@@ -11,7 +11,10 @@ export interface UnavailableErrorOptions extends ErrorOptions {
 
 /**
  * An error of the application that no message is to blame for, such as a database outage or a rate limit. If a handler
- * throws it, the message keeps its attempt and its place. The consumer pauses, tries one message, and resumes once that works.
+ * throws it, the message keeps its attempt. The consumer pauses, tries one message, and resumes once that works.
+ *
+ * Where messages have an order, the message keeps its place. On a Shared subscription, it lets other messages have the next
+ * tries, and a queue puts it off like a `PostponeError`. Throw that error for trouble that concerns only one job.
  *
  * @example
  * await consumer.run(async (message) => {

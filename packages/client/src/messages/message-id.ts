@@ -61,6 +61,11 @@ export class MessageId {
   readonly partition: number;
   /** The index in the batch, or -1 for a message without a batch. */
   readonly batchIndex: number;
+  /**
+   * The id of a job, if this is the result of a send to a queue. The job's handler gets it in each attempt, and `QueueAdmin`
+   * accepts it. It finds nothing in another cluster. With `isDuplicate`, it lacks the ending that names the job's position.
+   */
+  declare readonly jobId?: string;
   // Test frameworks compare all public fields. These are private, because not every id of a message has them.
   readonly #batchSize: number;
   readonly #topic: string | undefined;

@@ -1,6 +1,7 @@
 import type { ClientContext } from "../context/client-context.ts";
 import { unlessRetryable } from "../context/latest-schema.ts";
 import { fetchSchema } from "../context/retry.ts";
+import { loaded } from "../kit/loaded.ts";
 import { ProducerStatsRecorder } from "../observability/producer-stats.ts";
 import { negotiatorOf, writerFor } from "../schema/negotiator.ts";
 import type { ResolvedProducerOptions } from "./options/producer-options.ts";
@@ -22,6 +23,10 @@ export async function openProducer(
   openSegments: OpenSegments,
   onClosed: (producer: TopicProducer) => void,
 ): Promise<TopicProducer> {
+  // Only a page that sends jobs loads their code.
+  const topics = asked.isQueue
+    ? (await loaded(context.runtime, import("../queue/queue-topics.ts"))).QueueTopics
+    : TopicPartitions;
   // An automatic schema adapts to the topic's schema.
   const adapts = asked.schema?.bind !== undefined;
   const fetched =
@@ -37,6 +42,6 @@ export async function openProducer(
   const stats = new ProducerStatsRecorder(context.runtime.clock.monotonicMs());
   const partitions = options.topic.scalable
     ? await openSegments(context, options, stats)
-    : await TopicPartitions.open(context, options, stats, count);
+    : await topics.open(context, options, stats, count);
   return new TopicProducer(context, options, partitions, stats, registered, onClosed);
 }

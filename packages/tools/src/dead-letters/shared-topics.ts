@@ -1,14 +1,8 @@
 // With `retryEnable`, a consumer of several topics names its dead-letter topic and its retry topic after the first one.
 // The cluster does not store which topics that consumer has, so only the letters tell.
 import { PulsarError } from "@pulsewire/client";
-import {
-  deadLetterTopic,
-  hasCredibleOrigin,
-  LETTER,
-  QUEUE_SUBSCRIPTION,
-  retryLetterTopic,
-  STARTS_SUFFIX,
-} from "@pulsewire/protocol/letters";
+import { deadLetterTopic, hasCredibleOrigin, LETTER, retryLetterTopic } from "@pulsewire/protocol/letters";
+import { QUEUE_SUBSCRIPTION, STARTS_SUFFIX } from "@pulsewire/protocol/queues";
 import { each } from "@pulsewire/workbench/admin/requests";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { isLetterTopicOf, type Origin, sourceWithin } from "@pulsewire/workbench/letters/letter-topics";

@@ -1,5 +1,6 @@
 import type { PulsarClient, PulsarError } from "@pulsewire/client";
-import { QUEUE_SUBSCRIPTION, retryLetterTopic, STARTS_SUFFIX } from "@pulsewire/protocol/letters";
+import { retryLetterTopic } from "@pulsewire/protocol/letters";
+import { QUEUE_SUBSCRIPTION, STARTS_SUFFIX } from "@pulsewire/protocol/queues";
 import type { TopicRef } from "./topic-name.ts";
 
 /**

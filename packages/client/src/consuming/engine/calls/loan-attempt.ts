@@ -1,5 +1,5 @@
 import { TimeoutError } from "../../../errors/errors.ts";
-import type { Outage } from "../../../errors/outage.ts";
+import { type Outage, outageOf } from "../../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../../observability/attempt-observer.ts";
 import { type ReconsumeOptions, resolveReconsume } from "../../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../../options/redelivery-backoff.ts";
@@ -19,7 +19,7 @@ import type { FailureStreak } from "../outages/failure-streak.ts";
 import type { OutageGate } from "../outages/outage-gate.ts";
 import { reportedOutage } from "../outages/outage-report.ts";
 import { forward } from "../settling/forwarding.ts";
-import { type MessageStates, statesOf } from "../settling/message-states.ts";
+import { type JobRules, type MessageStates, statesOf } from "../settling/message-states.ts";
 import type { Attempt, Reservation, Settler, Work, WorkFailure } from "../way-in.ts";
 
 /** The workers of an attempt. */
@@ -57,7 +57,7 @@ export class LoanAttempt implements Attempt {
   #controller: AbortController | undefined;
   #settler: Settler | undefined;
   #serial: number;
-  #outcome: "failed" | "outage" | undefined;
+  #outcome: "failed" | "outage" | "unknown" | undefined;
   /** Set while the handler has not been called, because its transaction has yet to begin. */
   declare awaitsTransaction?: boolean;
   /** Set between the failure of the call and the answer of the probe. */
@@ -121,6 +121,10 @@ export class LoanAttempt implements Attempt {
     const { options } = this.#states.partition;
     if (usesRetryTopic(this.#owner.work, options)) return !hasRetriesLeft(this.message, this.failures);
     return this.attempt > (options.deadLetterPolicy?.maxRedeliverCount ?? Number.POSITIVE_INFINITY);
+  }
+
+  get jobId(): string | undefined {
+    return this.#states.jobs?.idOf(this.message);
   }
 
   /** The time in ms that the application itself has given the call, or 0. Within it, the call is not slow. */
@@ -187,6 +191,10 @@ export class LoanAttempt implements Attempt {
   /** `isExpired` tells whether the call has exceeded its time limit. `batch` stands for a call with several attempts. */
   fail(error: unknown, isExpired = false, batch?: object): Promise<void> | undefined {
     if (this.isCutOff || (!isExpired && this.#hasGivenUp(error))) return undefined;
+    if (this.#states.jobs?.isPostponing(error)) {
+      this.#outcome = "unknown";
+      return this.#putOff(error);
+    }
     const { work, outage: gate } = this.#owner;
     const { way, onError, reportsErrors = false } = work;
     const found = gate.onFailure(this, error, isExpired, batch);
@@ -213,6 +221,21 @@ export class LoanAttempt implements Attempt {
       this.awaitsProbe = false;
       return this.isCutOff ? undefined : settle(outage, false);
     });
+  }
+
+  #putOff(error: unknown): Promise<void> | undefined {
+    const jobs = this.#states.jobs as JobRules;
+    return this.canSucceed ? this.#stored("retry", () => jobs.postpone(this.#loan, this.message, error)) : undefined;
+  }
+
+  /** Ends an attempt that has met an outage. The letter of a job may not be storable if the cluster is the cause. */
+  #postpone(error: unknown): Promise<void> | undefined {
+    const { outage, requeues } = this.#owner;
+    const { jobs, failures, partition } = this.#states;
+    if (jobs !== undefined && outageOf(error)?.source !== undefined) return this.#putOff(error);
+    const hasOrder = partition.options.type !== "Shared" || this.#loan.processor?.orderedByKey;
+    const stepsAside = jobs === undefined && !hasOrder && outage.takesAside(this);
+    return void failures.postpone(this.#loan, requeues, stepsAside ? () => outage.setAside(this, error) : undefined);
   }
 
   /** Returns whether an error only repeats the abort of an orphaned call. Node's own functions wrap the reason. */
@@ -313,7 +336,7 @@ export class LoanAttempt implements Attempt {
       case "nothing":
         return undefined;
       case "postpone":
-        return void states.failures.postpone(this.#loan, this.#owner.requeues);
+        return this.#postpone(error);
       case "stop":
         return void this.#owner.stop([this], { error });
       case "acknowledge":
@@ -362,6 +385,6 @@ export class LoanAttempt implements Attempt {
   /** Waits until the message is in the retry or dead-letter topic, or has failed because that topic has refused it. */
   async #stored(topic: "retry" | "dead-letter", store: () => Promise<void>): Promise<void> {
     const stored = Promise.try(store).catch((error: unknown) => this.observer.notStored(this.message, topic, error));
-    await (this.#states.limitLetter?.(stored) ?? stored);
+    await (this.#states.jobs?.limitLetter(stored) ?? stored);
   }
 }

@@ -72,6 +72,8 @@ export interface FailureDetail {
   isFinal: boolean;
   /** Set if the attempt does not count. */
   readonly isOutage?: true;
+  /** Set if it also ends in a retry letter. */
+  readonly isPostponed?: true;
   /** The transaction of an attempt that has met an outage. It can hold the message until its timeout. */
   readonly holder?: CoordinatedTransaction | undefined;
   /** Set if dead letters say why they have failed. */
@@ -97,6 +99,8 @@ export interface Processor {
   readonly limitsTime: boolean;
   /** Whether the processor starts no more messages. */
   readonly isStopped: boolean;
+  /** Whether a message that an outage has failed returns to the receiver queue. */
+  readonly requeues: boolean;
   readonly isBusyWithRetries: boolean;
   /** Whether a message waits for its key or its retry, or holds a key while it runs. */
   readonly isHolding: boolean;

@@ -7,11 +7,14 @@ import type { ResolvedCircuitBreaker } from "../../options/circuit-breaker-optio
 import type { MessageOwner, ReceivedMessage } from "../../partition/entries/received-message.ts";
 import { isFinalFor } from "../failure-policy.ts";
 import { statesOf } from "../settling/message-states.ts";
+import { AsideMessages } from "./aside-messages.ts";
 import { OutageProbe, type ProbeFailure } from "./outage-probe.ts";
 import { type GatedCall, reportedOutage } from "./outage-report.ts";
 
 /** The limits of the time between two trials, in ms. */
 const TRIAL_MS = { min: 100, max: 15_000 };
+/** Time in ms for which a trial waits for a message that the consumer has yet to fetch, while others stand aside. */
+const FETCH_MS = 3000;
 /** Time in ms for which an outage that a call has reported after its time limit explains other timeouts. */
 const LATE_REPORT_MS = 120_000;
 
@@ -55,6 +58,7 @@ interface Pause {
 export class OutageGate {
   readonly #parts: OutageGateParts;
   readonly #probe: OutageProbe | undefined;
+  readonly #aside = new AsideMessages();
   /** The answers of the probe for calls with several messages. */
   readonly #answers = new WeakMap<object, Promise<Outage | undefined>>();
   /** The partition and the trace of the latest failure. */
@@ -121,7 +125,7 @@ export class OutageGate {
     this.#remember(message);
     const isExplained = isExpired && this.isOn && this.#nowMs() - this.#lateReportMs < LATE_REPORT_MS;
     const reported = reportedOutage(call, error, this.#parts.breaker !== false) ?? (isExplained ? {} : undefined);
-    if (reported !== undefined) this.#pauseFor("report", error, call);
+    if (reported !== undefined) this.#onReport(call, error);
     if (reported !== undefined || this.#probe === undefined || isFinalFor(message, error)) return reported;
     const known = batch && this.#answers.get(batch);
     if (known !== undefined) return known;
@@ -138,7 +142,25 @@ export class OutageGate {
     if (outageOf(error, this.#parts.breaker !== false) === undefined) return;
     this.#lateReportMs = this.#nowMs();
     this.#remember(call.message);
-    this.#pauseFor("report", error, call);
+    this.#onReport(call, error);
+  }
+
+  /** Returns whether the message of a failed call can leave the next trials to others. The trials of a probe start none. */
+  takesAside({ loan }: GatedCall): boolean {
+    const isReported = this.#pause === undefined ? this.#aside.isAlone(loan) : this.#pause.source === "report";
+    return isReported && this.#state !== "stopped";
+  }
+
+  /** Returns the time in ms for which that message waits, unless the gate needs it earlier. */
+  setAside(call: GatedCall, error: unknown): number {
+    return this.#aside.add(call, error, this.isOn, this.#parts.context.stalls);
+  }
+
+  /** A message whose trouble has outlasted a pause can prolong another one. If it began one, it could stop all work for good. */
+  #onReport(call: GatedCall, error: unknown): void {
+    const { loan, message } = call;
+    const isPutOff = outageOf(error)?.source && statesOf(message).jobs?.wasPostponed(loan, message);
+    if (this.isOn || !(isPutOff || this.#aside.isAlone(loan))) this.#pauseFor("report", error, call);
   }
 
   /** Records a call that has neither succeeded nor met an outage. `counts` tells whether it has used an attempt. */
@@ -161,6 +183,7 @@ export class OutageGate {
     this.#state = "stopped";
     this.#timer?.cancel();
     this.#probe?.cancel();
+    this.#aside.release(Number.POSITIVE_INFINITY);
     this.#parts.context.stalls.forget(this);
   }
 
@@ -228,11 +251,13 @@ export class OutageGate {
   }
 
   #onTrial(pause: Pause): void {
+    const isAsking = !pause.isTrial && !this.#aside.isEmpty && this.#partition?.options.receiverQueueSize === 0;
+    const hasWork = this.#parts.hasWork() || isAsking || this.#aside.release(1);
     // The messages have gone to another consumer, or were skipped, so no call can tell how things are.
-    if ((pause.isTrial || this.#state === "left") && !this.#parts.hasWork()) this.#resume();
+    if ((pause.isTrial || this.#state === "left") && !hasWork) this.#resume();
     else if (pause.source === "probe") this.#probeAgain(pause);
     else {
-      this.#nextTrialIn(TRIAL_MS.max, pause);
+      this.#nextTrialIn(isAsking ? FETCH_MS : TRIAL_MS.max, pause);
       pause.isTrial = true;
       this.#parts.wake();
     }
@@ -250,6 +275,7 @@ export class OutageGate {
     this.#parts.context.stalls.resolve(this);
     this.#timer?.cancel();
     this.#pause = undefined;
+    this.#aside.release(Number.POSITIVE_INFINITY, true);
     void Promise.resolve().then(this.#parts.wake);
   }
 

@@ -47,9 +47,9 @@ export class FailedMessages {
 
   /**
    * Ends an attempt without counting it. With `requeues`, the message returns to its place in the receiver queue.
-   * Otherwise, it waits in its processor, and takes no other's place.
+   * Otherwise, it waits in its processor, and takes no other's place. `asideMs` can return a delay before either.
    */
-  postpone(loan: Loan, requeues: boolean): void {
+  postpone(loan: Loan, requeues: boolean, asideMs?: () => number): void {
     const loans = this.#loans;
     const { message, stage, processor } = loan;
     const earlier = loan.failure?.detail?.holder;
@@ -61,8 +61,13 @@ export class FailedMessages {
     loans.endAttempt(loan, "returned");
     // The handler can have changed the value, and can still try to settle it.
     loan.message = message?.again(message.redeliveryCount);
-    const isLeaving = loans.isDraining || processor?.isStopped !== false;
-    if (requeues || loan.message === undefined || !loans.standings.isCurrent(loan) || isLeaving) loans.requeue([loan]);
+    const isLeaving = loans.isDraining || processor?.isStopped !== false || !loans.standings.isCurrent(loan);
+    if (loan.message === undefined || isLeaving) loans.requeue([loan]);
+    else if (asideMs !== undefined) {
+      loans.settle(loan.place);
+      loan.link(loan.message);
+      this.wait(loan, "waiting", asideMs());
+    } else if (requeues) loans.requeue([loan]);
     else this.#keep(loan);
     this.#watch.onWaiting(loan);
   }
@@ -76,9 +81,8 @@ export class FailedMessages {
     const counts = !detail?.isOutage;
     const waits =
       counts && detail?.isFinal !== true && (cause === "negative" || (cause === "aborted" && options.delaysAborted));
-    const delayMs = waits
-      ? Math.max(delayMsMin, Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax))
-      : 0;
+    const backoffMs = waits ? Math.min(negativeAckDelayMs(options, failuresOf(loan)), delayMsMax) : 0;
+    const delayMs = Math.max(delayMsMin, backoffMs);
     loans.endAttempt(loan, counts ? cause : "returned");
     if (counts) loan.failures++;
     loan.failure = { cause, keeper, dueMs: this.#nowMs() + delayMs, delayMs, detail };
@@ -107,7 +111,7 @@ export class FailedMessages {
     } else Object.assign(loan, { place: placeOf(place), message: undefined });
     this.wait(loan, "waiting", delayMs);
     const isUrgent = this.isExhausted(loan) ? keeper !== undefined || loans.isDraining : keeper?.isStopped === true;
-    return !waits || isUrgent ? [loan] : [];
+    return (!waits && delayMs === 0) || isUrgent ? [loan] : [];
   }
 
   /** Records a failed attempt whose message is about to be acknowledged. */
@@ -184,7 +188,8 @@ export class FailedMessages {
   /** Gives messages that this client has another attempt: in the processor that keeps them, or in the receiver queue. */
   offer(offered: readonly Loan[]): void {
     const loans = this.#loans;
-    const isKept = ({ processor }: Loan): boolean => processor?.keepsFailed === true && !processor.isStopped;
+    const isKept = ({ processor, detail }: Loan): boolean =>
+      processor?.isStopped === false && (processor.keepsFailed || (detail?.isOutage === true && !processor.requeues));
     for (const loan of loans.isDraining ? [] : offered.filter(isKept)) this.#keep(loan);
     loans.requeue(offered.filter(({ stage }) => stage !== "ready"));
   }
@@ -206,6 +211,7 @@ export class FailedMessages {
 
   isExhausted(loan: Loan): boolean {
     if (loan.message === undefined || loan.failure === undefined || loan.failure.detail?.isOutage) return false;
+    if (loan.detail?.isOutage) return false;
     return loan.failure.detail?.isFinal === true || failuresOf(loan) > this.#loans.failuresMax;
   }
 

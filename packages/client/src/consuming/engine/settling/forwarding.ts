@@ -62,5 +62,6 @@ function send(message: ReceivedMessage, retry: Retry | undefined, cause: LetterC
 }
 
 export function causeOf(loan: Loan): LetterCause {
-  return { reason: loan.detail?.reason ?? REASONS.negative, attempts: loan.failures + 1 };
+  const { reason = REASONS.negative, isPostponed } = loan.detail ?? {};
+  return { reason, attempts: loan.failures + 1, isPostponed };
 }

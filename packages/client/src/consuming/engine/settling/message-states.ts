@@ -36,6 +36,19 @@ export function putBack(messages: readonly ReceivedMessage[]): void {
   }
 }
 
+/** Where the calls for jobs differ from other calls. */
+export interface JobRules {
+  idOf(message: ReceivedMessage): string;
+  /** Limits the time for which a failed call keeps its worker while its letter is on its way. */
+  limitLetter(stored: Promise<void>): Promise<unknown>;
+  /** Returns whether an error only asks to put off its job. */
+  isPostponing(error: unknown): boolean;
+  /** Returns whether the latest call for a job has put it off. */
+  wasPostponed(loan: Readonly<Loan>, message: ReceivedMessage): boolean;
+  /** Stores a retry letter that keeps the job's attempt. */
+  postpone(loan: Loan, message: ReceivedMessage, error: unknown): Promise<void>;
+}
+
 /**
  * Turns what the broker and the application do with the messages of one partition into changes of their loans. All ways
  * of consuming go through this class.
@@ -49,8 +62,8 @@ export class MessageStates implements MessageSink {
   readonly failures: FailedMessages;
   readonly standings: Standings;
   readonly loans: Loans;
-  /** Limits the time for which a failed call keeps its worker while its letter is on its way. Only a queue does so. */
-  declare readonly limitLetter?: (stored: Promise<void>) => Promise<unknown>;
+  /** Only the topics of a queue have it. */
+  declare readonly jobs?: JobRules;
   readonly #oldCalls: OldCalls;
   #members: TransactionMembers | undefined;
   readonly #repeatedCalls: RepeatedCalls | undefined;

@@ -17,6 +17,8 @@ export interface Reason {
 
 /** Why a message becomes a dead letter. */
 export interface LetterCause {
+  /** Set if a job is put off, so that its latest attempt does not count. */
+  readonly isPostponed?: boolean | undefined;
   readonly reason: Reason;
   /** The number of attempts since the message came from its topic or from the retry topic. */
   readonly attempts: number;

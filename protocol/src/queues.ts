@@ -1,0 +1,22 @@
+// How a job queue names its topics, and the records and properties that it stores.
+
+/** The subscription of every job queue. */
+export const QUEUE_SUBSCRIPTION = "workers";
+
+/** The property of that subscription with which `pulsewire apply` marks a queue. Its value is `true`. */
+export const QUEUE_MARK = "pulsewire.queue";
+
+/** Ends the name of the topic in which the jobs of a queue wait for a long delay. */
+export const DELAYED_SUFFIX = "-workers-DELAYED";
+
+/** The shortest delay in ms with which a job leaves the topic of its queue. */
+export const LONG_DELAY_MS = 60_000;
+
+/**
+ * Ends the name of the compacted topic with the records that the workers of a queue share. Only a key with a space is the
+ * mark of a call, and workers ignore the keys that they do not know.
+ */
+export const STARTS_SUFFIX = "-workers-STARTS";
+
+/** The key of the record that pauses a queue. Its value is `1`. */
+export const PAUSE_KEY = "paused";
