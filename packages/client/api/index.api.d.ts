@@ -1,9 +1,9 @@
-import { m as ConnectionSubject, b as ConsumerOptions, h as TopicToRead, S as ServiceUrlProvider, n as TopicDefinitionOptions, o as RedeliveryBackoff, c as TopicDefinition, p as ProducerOptions, i as TopicToWrite, P as Producer, V as ValueToSend, C as Consumer, j as ReaderOptions, R as Reader, l as TableViewOptions, D as DrainOptions, e as CloseResult, f as CloseOptions, a as PulsarClientOptions } from './types-table-view-options.d.js';
-export { A as AcknowledgeOptions, q as AutoSplitPolicy, B as BatchContext, r as BatchHandler, s as BatchReceivePolicy, g as CircuitBreakerOptions, t as ConnectionChange, u as ConsumerCryptoFailureAction, v as ConsumerEventListener, w as ConsumerInterceptor, x as ConsumerStats, y as CryptoKeyReader, z as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, G as FailureDecision, I as FixedKeys, J as Gap, H as HandlerContext, K as HashingScheme, L as InitialPosition, M as KeySharedPolicy, N as Logger, O as MessageHandler, Q as MessageListener, U as MessageRouter, W as MessageRoutingMode, X as MultiplierBackoffOptions, Y as PauseOptions, Z as ProducerAccessModeName, _ as ProducerCryptoFailureAction, $ as ProducerInterceptor, a0 as ProducerStats, k as ReaderSettings, a1 as ReaderStart, a2 as ReceiveOptions, a3 as ReconsumeOptions, a4 as RunBatchesOptions, d as RunOptions, a5 as SeekFunction, a6 as SeekOptions, a7 as SeekPosition, a8 as ServiceChoice, a9 as ServiceUrlControl, aa as StickyPolicy, ab as SubscriptionMode, ac as SubscriptionTopicsMode, ad as SubscriptionType, ae as TopicProducerOptions, T as TransactionContext, af as TransactionalOptions, ag as UnsubscribeOptions, ah as defineTopic, ai as fixedKeys, aj as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
-import { P as PulsarError, A as Authentication, C as ClientTlsOptions, T as TopicSetup } from './types-topic-setup.d.js';
+import { m as ConnectionSubject, n as TopicDefinitionOptions, o as RedeliveryBackoff, c as TopicDefinition, H as HandlerContext, d as RunOptions, C as Consumer, b as ConsumerOptions, h as TopicToRead, S as ServiceUrlProvider, p as ProducerOptions, i as TopicToWrite, P as Producer, V as ValueToSend, j as ReaderOptions, R as Reader, l as TableViewOptions, D as DrainOptions, e as CloseResult, f as CloseOptions, a as PulsarClientOptions } from './types-table-view-options.d.js';
+export { A as AcknowledgeOptions, q as AutoSplitPolicy, B as BatchContext, r as BatchHandler, s as BatchReceivePolicy, g as CircuitBreakerOptions, t as ConnectionChange, u as ConsumerCryptoFailureAction, v as ConsumerEventListener, w as ConsumerInterceptor, x as ConsumerStats, y as CryptoKeyReader, z as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, G as FailureDecision, I as FixedKeys, J as Gap, K as HashingScheme, L as InitialPosition, M as KeySharedPolicy, N as Logger, O as MessageHandler, Q as MessageListener, U as MessageRouter, W as MessageRoutingMode, X as MultiplierBackoffOptions, Y as PauseOptions, Z as ProducerAccessModeName, _ as ProducerCryptoFailureAction, $ as ProducerInterceptor, a0 as ProducerStats, k as ReaderSettings, a1 as ReaderStart, a2 as ReceiveOptions, a3 as ReconsumeOptions, a4 as RunBatchesOptions, a5 as SeekFunction, a6 as SeekOptions, a7 as SeekPosition, a8 as ServiceChoice, a9 as ServiceUrlControl, aa as StickyPolicy, ab as SubscriptionMode, ac as SubscriptionTopicsMode, ad as SubscriptionType, ae as TopicProducerOptions, T as TransactionContext, af as TransactionalOptions, ag as UnsubscribeOptions, ah as defineTopic, ai as fixedKeys, aj as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
+import { P as PulsarError, T as TopicSetup, A as Authentication, C as ClientTlsOptions } from './types-topic-setup.d.js';
 export { c as AlreadyClosedError, d as ClientCertificate, e as ClientErrorCode, a as ClientRuntime, f as ConnectionError, I as InactiveTopicPolicies, g as InvalidConfigurationError, b as PulsarErrorCode, R as RetentionPolicies, S as SchemaError, h as ServerErrorName, i as ServerResponseError, j as TimeoutError, k as TopicSetupPolicies, l as basicAuthentication, t as tokenAuthentication } from './types-topic-setup.d.js';
-import { c as Stall, S as SendOptions, b as TransactionOptions, a as Transaction } from './types-telemetry.d.js';
-export { A as Amount, B as BareMessage, C as CompressionName, d as ConsumerTelemetry, E as EncryptedDataKey, e as EncryptionContext, L as LookupType, M as Message, f as MessagePlace, P as ProducerMessage, g as ProducerTelemetry, h as SendTelemetry, i as StallKind, T as Telemetry, j as TransactionId, k as TransactionState } from './types-telemetry.d.js';
+import { c as Stall, M as Message, S as SendOptions, b as TransactionOptions, a as Transaction } from './types-telemetry.d.js';
+export { A as Amount, B as BareMessage, C as CompressionName, d as ConsumerTelemetry, E as EncryptedDataKey, e as EncryptionContext, L as LookupType, f as MessagePlace, P as ProducerMessage, g as ProducerTelemetry, h as SendTelemetry, i as StallKind, T as Telemetry, j as TransactionId, k as TransactionState } from './types-telemetry.d.js';
 import { M as MessageId } from './types-message-id.d.js';
 export { C as ChunkPlace, a as MessageIdFields } from './types-message-id.d.js';
 export { G as GenericRecord, S as SchemaFormat, a as autoConsumeSchema, b as autoProduceSchema } from './types-auto-schemas.d.js';
@@ -56,6 +56,26 @@ interface ClientHealth {
     readonly blockedKeys?: readonly BlockedKey[] | undefined;
     readonly stalls?: readonly Stall[] | undefined;
 }
+interface QueueOptions<T = Uint8Array, R = T> extends Omit<TopicDefinitionOptions<T, R>, "key" | "setup" | `batching${string}` | `chunk${string}`> {
+    attempts?: number | undefined;
+    retryDelayMs?: number | undefined;
+    retryBackoff?: RedeliveryBackoff | undefined;
+    handlerTimeoutMs?: number | undefined;
+    setup?: Omit<TopicSetup, "partitions"> | undefined;
+}
+interface QueueDefinition<T = Uint8Array, R = T> extends TopicDefinition<T, R> {
+    readonly subscription: "workers";
+}
+interface SentJob extends MessageId {
+    readonly jobId: string;
+}
+interface JobContext extends HandlerContext {
+    readonly jobId: string;
+}
+type QueueWorker<T = Uint8Array> = {
+    run(handler: (message: Message<T>, context: JobContext) => unknown, options?: RunOptions<T>): Promise<void>;
+} & Consumer<T>;
+declare function defineQueue<T = Uint8Array, R = T>(name: string, options?: QueueOptions<T, R>): QueueDefinition<T, R>;
 type TableViewListener<T> = (key: string, value: T | undefined) => void;
 declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
     #private;
@@ -105,6 +125,13 @@ declare function defineSubscription<T = Uint8Array>(options: ConsumerOptions<T, 
 declare class FinalError extends Error {
     constructor(message: string, options?: ErrorOptions);
 }
+interface PostponeErrorOptions extends ErrorOptions {
+    retryAfterMs?: number | undefined;
+}
+declare class PostponeError extends Error {
+    readonly retryAfterMs: number | undefined;
+    constructor(message: string, options?: PostponeErrorOptions);
+}
 interface UnavailableErrorOptions extends ErrorOptions {
     retryAfterMs?: number | undefined;
 }
@@ -133,17 +160,6 @@ interface ControlledClusterFailoverOptions {
     tls?: ClientTlsOptions | undefined;
 }
 declare function controlledClusterFailover(options: ControlledClusterFailoverOptions): ServiceUrlProvider;
-interface QueueOptions<T = Uint8Array, R = T> extends Omit<TopicDefinitionOptions<T, R>, "key" | "setup" | `batching${string}` | `chunk${string}`> {
-    attempts?: number | undefined;
-    retryDelayMs?: number | undefined;
-    retryBackoff?: RedeliveryBackoff | undefined;
-    handlerTimeoutMs?: number | undefined;
-    setup?: Omit<TopicSetup, "partitions"> | undefined;
-}
-interface QueueDefinition<T = Uint8Array, R = T> extends TopicDefinition<T, R> {
-    readonly subscription: "workers";
-}
-declare function defineQueue<T = Uint8Array, R = T>(name: string, options?: QueueOptions<T, R>): QueueDefinition<T, R>;
 interface JsonSchemaOptions {
     definition?: object | false | undefined;
     name?: string | undefined;
@@ -188,7 +204,9 @@ declare function instantSchema(): Schema<string>;
 interface PulsarClient extends AsyncDisposable {
     readonly pendingBytes: number;
     createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
+    send<T = Uint8Array>(queue: QueueDefinition<T, unknown>, job: ValueToSend<T> | null, options?: SendOptions): Promise<SentJob>;
     send<T = Uint8Array>(topic: TopicToWrite<T>, value: ValueToSend<T> | null, options?: SendOptions): Promise<MessageId>;
+    subscribe<T = Uint8Array>(queue: QueueDefinition<never, T> & Omit<ConsumerOptions<T, TopicToRead<T>>, "topic" | "topics" | "schema">): Promise<QueueWorker<T>>;
     subscribe<T = Uint8Array>(options: ConsumerOptions<T, TopicToRead<T>>): Promise<Consumer<T>>;
     createReader<T = Uint8Array>(options: ReaderOptions<T, TopicToRead<T>>): Promise<Reader<T>>;
     createTableView<T = Uint8Array>(options: TableViewOptions<T, TopicToRead<T>>): Promise<TableView<T>>;
@@ -207,5 +225,5 @@ declare const PulsarClient: {
     readonly prototype: PulsarClient;
 };
 declare function createClient(options: PulsarClientOptions): PulsarClient;
-export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, MessageId, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, ReaderOptions, RedeliveryBackoff, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicDefinition, TopicDefinitionOptions, TopicSetup, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, defineQueue, defineSubscription, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
-export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, QueueDefinition, QueueOptions, StandardValidator, SubscriptionDefinition, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };
+export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, HandlerContext, Message, MessageId, PostponeError, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, ReaderOptions, RedeliveryBackoff, RunOptions, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicDefinition, TopicDefinitionOptions, TopicSetup, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, defineQueue, defineSubscription, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
+export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JobContext, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, PostponeErrorOptions, QueueDefinition, QueueOptions, QueueWorker, SentJob, StandardValidator, SubscriptionDefinition, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };

@@ -18,6 +18,7 @@ declare class MessageId {
     readonly entryId: number;
     readonly partition: number;
     readonly batchIndex: number;
+    readonly jobId?: string | undefined;
     constructor(ledgerId: number, entryId: number, partition: number, batchIndex: number, batchSize: number, topic: string | undefined, chunks?: readonly ChunkPlace[]);
     get batchSize(): number;
     get topic(): string | undefined;

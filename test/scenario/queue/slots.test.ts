@@ -120,15 +120,17 @@ describe("the slots of a queue's worker", () => {
   });
 
   it("hand on the jobs that an outage has failed, without an attempt", async () => {
-    const { work, send } = await startQueue();
+    const { work, send, pass } = await startQueue();
     const first = await work({ concurrency: 2 });
     await send("long0", "long1");
     await first.finish("long0", new UnavailableError("the printer is off", { retryAfterMs: 60_000 }));
     const second = await work({ concurrency: 2 });
     void first.worker.close({ drain: true });
     await first.finish("long1", new UnavailableError("the printer is off"));
-    await q.pass(1000);
-    expect(second.calls).toEqual(["long0", "long1"]);
+    await pass(1000);
+    expect(second.calls).toEqual(["long1"]);
+    await pass(59_000);
+    expect(second.calls).toEqual(["long1", "long0"]);
   });
 
   it("do not start a running job again after its topic has moved", async () => {

@@ -7,10 +7,9 @@ import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors/e
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
-import type { ResolvedProducerOptions } from "../producing/options/producer-options.ts";
+import type { OnId, ResolvedProducerOptions } from "../producing/options/producer-options.ts";
 import { leavesIdsToClient } from "../producing/options/setup-rules.ts";
 import type { OwnSchema } from "../producing/partition/message-schemas.ts";
-import type { PendingSend } from "../producing/partition/pending-send.ts";
 import type { PartitionSends, ProducerPartitions } from "../producing/producer-partitions.ts";
 import { SendLine } from "../producing/send-line.ts";
 import { TopicPartitions } from "../producing/topic-partitions.ts";
@@ -205,6 +204,6 @@ function reliesOnIds({ producerName, setup }: ResolvedProducerOptions): boolean 
 }
 
 /** The property is not enumerable, so the id stays deeply equal to that of the received message. */
-function addJobId(id: MessageId, producerName: string, { sequenceId, publishTimeMs }: PendingSend): void {
+const addJobId: OnId = (id, producerName, { sequenceId, publishTimeMs }) => {
   Object.defineProperty(id, "jobId", { value: jobIdAt(id, { producerName, sequenceId, publishTime: publishTimeMs }) });
-}
+};
