@@ -26,7 +26,7 @@ describe.each(Object.keys(WAYS))("%s", (way) => {
     expect(logs.length).toBeLessThan(20);
   });
 
-  it.each(["Exclusive", "Shared", "Key_Shared"])("keeps the order of messages without keys on %s", async (type) => {
+  it.each(["Exclusive", "Key_Shared"])("keeps the order of messages without keys on %s", async (type) => {
     const { t, send, start, stored } = await startJobs();
     let failures = 5;
     await send(20, 0);

@@ -57,6 +57,7 @@ export async function startQueue(options: QueueOptions<string> = {}, cluster: Te
     jobs,
     mails,
     logs,
+    open,
     pass,
     /** Waits until a worker has begun a number of calls. One move does not wait for long series of them. */
     async called({ calls }: { calls: string[] }, count: number) {

@@ -1,5 +1,5 @@
 import { TimeoutError } from "../../../errors/errors.ts";
-import { type Outage, outageOf } from "../../../errors/outage.ts";
+import type { Outage } from "../../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../../observability/attempt-observer.ts";
 import { type ReconsumeOptions, resolveReconsume } from "../../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../../options/redelivery-backoff.ts";
@@ -191,7 +191,7 @@ export class LoanAttempt implements Attempt {
   /** `isExpired` tells whether the call has exceeded its time limit. `batch` stands for a call with several attempts. */
   fail(error: unknown, isExpired = false, batch?: object): Promise<void> | undefined {
     if (this.isCutOff || (!isExpired && this.#hasGivenUp(error))) return undefined;
-    if (this.#states.jobs?.isPostponing(error)) {
+    if (this.#states.jobs?.isOwnTrouble(error)) {
       this.#outcome = "unknown";
       return this.#putOff(error);
     }
@@ -232,7 +232,7 @@ export class LoanAttempt implements Attempt {
   #postpone(error: unknown): Promise<void> | undefined {
     const { outage, requeues } = this.#owner;
     const { jobs, failures, partition } = this.#states;
-    if (jobs !== undefined && outageOf(error)?.source !== undefined) return this.#putOff(error);
+    if (jobs?.putsOff(error)) return this.#putOff(error);
     const hasOrder = partition.options.type !== "Shared" || this.#loan.processor?.orderedByKey;
     const stepsAside = jobs === undefined && !hasOrder && outage.takesAside(this);
     return void failures.postpone(this.#loan, requeues, stepsAside ? () => outage.setAside(this, error) : undefined);

@@ -9,8 +9,8 @@ const DELAY_MS = { min: 1000, max: 60_000 };
 const ASIDE_MS_MAX = 3_600_000;
 
 /** Returns the time in ms for which a message waits on its own, if it has already waited a number of `times`. */
-export function ownDelayMs(times: number, error: unknown): number {
-  return Math.max(outageOf(error)?.retryAfterMs ?? 0, Math.min(DELAY_MS.max, DELAY_MS.min * 2 ** times));
+export function ownDelayMs(times: number, askedMs = 0): number {
+  return Math.max(askedMs, Math.min(DELAY_MS.max, DELAY_MS.min * 2 ** times));
 }
 
 /**
@@ -52,7 +52,7 @@ export class AsideMessages {
       message,
       lasts,
     });
-    return ownDelayMs(times, error);
+    return ownDelayMs(times, outageOf(error)?.retryAfterMs);
   }
 
   /** Gives the oldest messages their next attempts, and returns whether there were any. `isOver`: the outage has ended. */

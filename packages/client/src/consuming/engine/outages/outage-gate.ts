@@ -13,7 +13,7 @@ import { type GatedCall, reportedOutage } from "./outage-report.ts";
 
 /** The limits of the time between two trials, in ms. */
 const TRIAL_MS = { min: 100, max: 15_000 };
-/** Time in ms for which a trial waits for a message that the consumer has yet to fetch, while others stand aside. */
+/** Time in ms for which a trial waits for a message that the consumer has yet to fetch, before it takes one that stands aside. */
 const FETCH_MS = 3000;
 /** Time in ms for which an outage that a call has reported after its time limit explains other timeouts. */
 const LATE_REPORT_MS = 120_000;
@@ -159,7 +159,8 @@ export class OutageGate {
   /** A message whose trouble has outlasted a pause can prolong another one. If it began one, it could stop all work for good. */
   #onReport(call: GatedCall, error: unknown): void {
     const { loan, message } = call;
-    const isPutOff = outageOf(error)?.source && statesOf(message).jobs?.wasPostponed(loan, message);
+    const { jobs } = statesOf(message);
+    const isPutOff = jobs?.putsOff(error) && jobs.wasPostponed(loan, message);
     if (this.isOn || !(isPutOff || this.#aside.isAlone(loan))) this.#pauseFor("report", error, call);
   }
 
@@ -251,13 +252,15 @@ export class OutageGate {
   }
 
   #onTrial(pause: Pause): void {
-    const isAsking = !pause.isTrial && !this.#aside.isEmpty && this.#partition?.options.receiverQueueSize === 0;
-    const hasWork = this.#parts.hasWork() || isAsking || this.#aside.release(1);
+    const awaitsOther = !pause.isTrial && !this.#aside.isEmpty;
+    const fetches = this.#partition?.options.receiverQueueSize === 0;
+    const hasOther = awaitsOther && (fetches || this.#parts.hasWork());
+    const hasWork = hasOther || this.#aside.release(1) || this.#parts.hasWork();
     // The messages have gone to another consumer, or were skipped, so no call can tell how things are.
     if ((pause.isTrial || this.#state === "left") && !hasWork) this.#resume();
     else if (pause.source === "probe") this.#probeAgain(pause);
     else {
-      this.#nextTrialIn(isAsking ? FETCH_MS : TRIAL_MS.max, pause);
+      this.#nextTrialIn(hasOther ? (fetches ? FETCH_MS : TRIAL_MS.min) : TRIAL_MS.max, pause);
       pause.isTrial = true;
       this.#parts.wake();
     }

@@ -1,8 +1,9 @@
 import { LETTER } from "@pulsewire/protocol/letters";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { FinalError } from "../../../errors/final-error.ts";
-import { findInCauses, outageOf, waitOf } from "../../../errors/outage.ts";
+import { findInCauses, unavailableIn, waitOf } from "../../../errors/outage.ts";
 import { PostponeError } from "../../../errors/postpone-error.ts";
+import { UnavailableError } from "../../../errors/unavailable-error.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import type { Loan } from "../loans/loan.ts";
 import { ownDelayMs } from "../outages/aside-messages.ts";
@@ -14,14 +15,12 @@ const STALL_FROM = 10;
 /** Time in ms after its delay in which the job of a stall has probably gone to another worker. */
 const STALL_GRACE_MS = 60_000;
 
-/** Returns the `PostponeError` among an error and its causes, unless another error of ours has wrapped it. */
-export function postponeErrorIn(thrown: unknown): PostponeError | undefined {
+/** Returns the outermost of our own errors among an error and its causes, if it puts off its job. */
+export function requestIn(thrown: unknown): PostponeError | UnavailableError | undefined {
   const found = findInCauses(thrown, (error) =>
-    error instanceof PostponeError || error instanceof FinalError || outageOf(error)?.source === error
-      ? error
-      : undefined,
+    error instanceof PostponeError || error instanceof FinalError ? error : unavailableIn(error),
   );
-  return found instanceof PostponeError ? found : undefined;
+  return found instanceof PostponeError || found instanceof UnavailableError ? found : undefined;
 }
 
 /** Counts how often the jobs of one worker are put off in a row, and reports those that never get anywhere. */
@@ -53,8 +52,10 @@ export class Postponing {
   ): { delayMs: number; properties: Record<string, string> } {
     const before = this.timesOf(loan, message);
     const times = before + 1;
-    const askedMs = waitOf(postponeErrorIn(error));
-    const delayMs = askedMs === undefined ? ownDelayMs(before, error) : Math.max(askedMs, DELAY_MS_MIN);
+    const request = requestIn(error);
+    const askedMs = waitOf(request);
+    const isExact = request instanceof PostponeError && askedMs !== undefined;
+    const delayMs = isExact ? Math.max(askedMs, DELAY_MS_MIN) : ownDelayMs(before, askedMs);
     this.#unstored.set(loan, { times, failures: loan.failures });
     if (times >= STALL_FROM) this.#report(message, error, times, delayMs);
     return { delayMs, properties: { [LETTER.postponed]: String(times) } };
