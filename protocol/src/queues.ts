@@ -20,3 +20,15 @@ export const STARTS_SUFFIX = "-workers-STARTS";
 
 /** The key of the record that pauses a queue. Its value is `1`. */
 export const PAUSE_KEY = "paused";
+
+/** The property with the name of the schedule that has stored a job. The job's `eventTime` is its tick. */
+export const SCHEDULE_PROPERTY = "SCHEDULE";
+
+/** With the name of a schedule, the name of the producer that stores its jobs. */
+export const SCHEDULE_PRODUCER_PREFIX = "schedule-";
+
+/** With the name of a schedule, the key of the record with its latest tick. */
+export const SCHEDULE_KEY_PREFIX = "schedule:";
+
+/** With the name of a schedule, the key of the record that says until when one of its jobs is postponed. */
+export const POSTPONED_KEY_PREFIX = "postponed:";

@@ -1,4 +1,4 @@
-import { m as ConnectionSubject, n as TopicDefinitionOptions, o as RedeliveryBackoff, c as TopicDefinition, H as HandlerContext, d as RunOptions, C as Consumer, b as ConsumerOptions, h as TopicToRead, S as ServiceUrlProvider, p as ProducerOptions, i as TopicToWrite, P as Producer, V as ValueToSend, j as ReaderOptions, R as Reader, l as TableViewOptions, D as DrainOptions, e as CloseResult, f as CloseOptions, a as PulsarClientOptions } from './types-table-view-options.d.js';
+import { m as ConnectionSubject, V as ValueToSend, n as TopicDefinitionOptions, o as RedeliveryBackoff, c as TopicDefinition, H as HandlerContext, d as RunOptions, C as Consumer, b as ConsumerOptions, h as TopicToRead, S as ServiceUrlProvider, p as ProducerOptions, i as TopicToWrite, P as Producer, j as ReaderOptions, R as Reader, l as TableViewOptions, D as DrainOptions, e as CloseResult, f as CloseOptions, a as PulsarClientOptions } from './types-table-view-options.d.js';
 export { A as AcknowledgeOptions, q as AutoSplitPolicy, B as BatchContext, r as BatchHandler, s as BatchReceivePolicy, g as CircuitBreakerOptions, t as ConnectionChange, u as ConsumerCryptoFailureAction, v as ConsumerEventListener, w as ConsumerInterceptor, x as ConsumerStats, y as CryptoKeyReader, z as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, G as FailureDecision, I as FixedKeys, J as Gap, K as HashingScheme, L as InitialPosition, M as KeySharedPolicy, N as Logger, O as MessageHandler, Q as MessageListener, U as MessageRouter, W as MessageRoutingMode, X as MultiplierBackoffOptions, Y as PauseOptions, Z as ProducerAccessModeName, _ as ProducerCryptoFailureAction, $ as ProducerInterceptor, a0 as ProducerStats, k as ReaderSettings, a1 as ReaderStart, a2 as ReceiveOptions, a3 as ReconsumeOptions, a4 as RunBatchesOptions, a5 as SeekFunction, a6 as SeekOptions, a7 as SeekPosition, a8 as ServiceChoice, a9 as ServiceUrlControl, aa as StickyPolicy, ab as SubscriptionMode, ac as SubscriptionTopicsMode, ad as SubscriptionType, ae as TopicProducerOptions, T as TransactionContext, af as TransactionalOptions, ag as UnsubscribeOptions, ah as defineTopic, ai as fixedKeys, aj as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
 import { P as PulsarError, T as TopicSetup, A as Authentication, C as ClientTlsOptions } from './types-topic-setup.d.js';
 export { c as AlreadyClosedError, d as ClientCertificate, e as ClientErrorCode, a as ClientRuntime, f as ConnectionError, I as InactiveTopicPolicies, g as InvalidConfigurationError, b as PulsarErrorCode, R as RetentionPolicies, S as SchemaError, h as ServerErrorName, i as ServerResponseError, j as TimeoutError, k as TopicSetupPolicies, l as basicAuthentication, t as tokenAuthentication } from './types-topic-setup.d.js';
@@ -56,11 +56,29 @@ interface ClientHealth {
     readonly blockedKeys?: readonly BlockedKey[] | undefined;
     readonly stalls?: readonly Stall[] | undefined;
 }
+interface ScheduleTick {
+    readonly time: number;
+    readonly previousTime: number | undefined;
+}
+interface CronSchedule<T = Uint8Array> {
+    cron: string;
+    timeZone?: string | undefined;
+    everyMs?: undefined;
+    job: ValueToSend<T> | ((tick: ScheduleTick) => ValueToSend<T>);
+}
+interface IntervalSchedule<T = Uint8Array> {
+    everyMs: number;
+    cron?: undefined;
+    timeZone?: undefined;
+    job: ValueToSend<T> | ((tick: ScheduleTick) => ValueToSend<T>);
+}
+type Schedule<T = Uint8Array> = CronSchedule<T> | IntervalSchedule<T>;
 interface QueueOptions<T = Uint8Array, R = T> extends Omit<TopicDefinitionOptions<T, R>, "key" | "setup" | `batching${string}` | `chunk${string}`> {
     attempts?: number | undefined;
     retryDelayMs?: number | undefined;
     retryBackoff?: RedeliveryBackoff | undefined;
     handlerTimeoutMs?: number | undefined;
+    schedules?: Readonly<Record<string, Schedule<NoInfer<T>>>> | undefined;
     setup?: Omit<TopicSetup, "partitions"> | undefined;
 }
 interface QueueDefinition<T = Uint8Array, R = T> extends TopicDefinition<T, R> {
@@ -75,7 +93,6 @@ interface JobContext extends HandlerContext {
 type QueueWorker<T = Uint8Array> = {
     run(handler: (message: Message<T>, context: JobContext) => unknown, options?: RunOptions<T>): Promise<void>;
 } & Consumer<T>;
-declare function defineQueue<T = Uint8Array, R = T>(name: string, options?: QueueOptions<T, R>): QueueDefinition<T, R>;
 type TableViewListener<T> = (key: string, value: T | undefined) => void;
 declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
     #private;
@@ -201,6 +218,7 @@ declare function localDateSchema(): Schema<string>;
 declare function localTimeSchema(): Schema<string>;
 declare function localDateTimeSchema(): Schema<string>;
 declare function instantSchema(): Schema<string>;
+declare function defineQueue<T = Uint8Array, R = T>(name: string, options?: QueueOptions<T, R>): QueueDefinition<T, R>;
 interface PulsarClient extends AsyncDisposable {
     readonly pendingBytes: number;
     createProducer<T = Uint8Array>(options: ProducerOptions<T, TopicToWrite<T>>): Promise<Producer<T>>;
@@ -226,4 +244,4 @@ declare const PulsarClient: {
 };
 declare function createClient(options: PulsarClientOptions): PulsarClient;
 export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, HandlerContext, Message, MessageId, PostponeError, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, ReaderOptions, RedeliveryBackoff, RunOptions, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicDefinition, TopicDefinitionOptions, TopicSetup, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, defineQueue, defineSubscription, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
-export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, Disconnection, JobContext, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, PostponeErrorOptions, QueueDefinition, QueueOptions, QueueWorker, SentJob, StandardValidator, SubscriptionDefinition, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };
+export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, CronSchedule, Disconnection, IntervalSchedule, JobContext, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, PostponeErrorOptions, QueueDefinition, QueueOptions, QueueWorker, Schedule, ScheduleTick, SentJob, StandardValidator, SubscriptionDefinition, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };

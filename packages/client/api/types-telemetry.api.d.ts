@@ -72,7 +72,7 @@ interface ProducerMessage<T = Uint8Array> {
 }
 type SendOptions = Omit<ProducerMessage, "value" | "data" | "schema">;
 type BareMessage<T = Uint8Array> = unknown extends T ? string | Uint8Array : T extends string | Uint8Array ? string | Uint8Array : never;
-type StallKind = "outage" | "paused" | "postponed" | "failingHandler" | "slowHandler" | "deadLetterTopic" | "retryTopic" | "crashCount" | "unreadableKey" | "decryption" | "schema" | "codec" | "disconnected" | "subscribe" | "producer" | "send" | "inFlight" | "failingKey" | "full";
+type StallKind = "outage" | "paused" | "postponed" | "failingHandler" | "slowHandler" | "deadLetterTopic" | "retryTopic" | "crashCount" | "schedule" | "unreadableKey" | "decryption" | "schema" | "codec" | "disconnected" | "subscribe" | "producer" | "send" | "inFlight" | "failingKey" | "full";
 interface Stall {
     readonly kind: StallKind;
     readonly topic: string;

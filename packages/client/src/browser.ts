@@ -1,6 +1,8 @@
 import { createWebRuntime } from "@pulsewire/runtime/web";
 import { FullClient } from "./client.ts";
 import type { PulsarClientOptions } from "./core/client-options.ts";
+import { createQueue, type QueueDefinition } from "./queue/queue-definition.ts";
+import type { QueueOptions } from "./queue/queue-options.ts";
 
 export * from "./public-names.ts";
 
@@ -22,4 +24,12 @@ export class PulsarClient extends FullClient {
 /** Creates a client. Same as `new PulsarClient(options)`. */
 export function createClient(options: PulsarClientOptions): PulsarClient {
   return new PulsarClient(options);
+}
+
+/** Defines a queue of jobs. A page can send to a queue with `schedules`, but cannot be its worker. */
+export function defineQueue<T = Uint8Array, R = T>(
+  name: string,
+  options: QueueOptions<T, R> = {},
+): QueueDefinition<T, R> {
+  return createQueue(name, options);
 }

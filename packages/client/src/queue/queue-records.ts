@@ -2,8 +2,9 @@ import { PAUSE_KEY } from "@pulsewire/protocol/queues";
 import type { Timer } from "@pulsewire/runtime";
 import { openLetterProducer } from "../calls/producers.ts";
 import { addReader } from "../calls/readers.ts";
+import { STALLED_MS, within } from "../context/deadline.ts";
 import type { ClientCore } from "../core/client-core.ts";
-import { toPulsarError } from "../errors/errors.ts";
+import { AlreadyClosedError, toPulsarError } from "../errors/errors.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import type { TopicDefinition, TopicToRead } from "../producing/options/topic-definition.ts";
 import type { TopicProducer } from "../producing/topic-producer.ts";
@@ -40,6 +41,9 @@ export class QueueRecords {
   #reading: "unanswered" | "following" | "refused" = "unanswered";
   #producer: TopicProducer | undefined;
   #timer: Timer | undefined;
+  #failure: unknown;
+  /** The work that still has to write a record. */
+  readonly #unfinished = new Set<Promise<unknown>>();
   #isClosed = false;
 
   constructor(core: ClientCore, topic: TopicDefinition, subscription: string) {
@@ -53,6 +57,11 @@ export class QueueRecords {
   /** Whether the worker can read and write records. */
   get isAvailable(): boolean {
     return this.#reading === "following" && this.#producer !== undefined;
+  }
+
+  /** The latest reason for which the worker could not read or write records. */
+  get failure(): unknown {
+    return this.#failure ?? new AlreadyClosedError(`${this.#name} is not open`);
   }
 
   /** Whether the queue is paused. `undefined` until the cluster has given or refused the records. */
@@ -107,6 +116,7 @@ export class QueueRecords {
       return true;
     } catch (thrown) {
       const error = toPulsarError(thrown);
+      this.#failure = error;
       // A mark that outlasts an outage would count as a crash.
       if (error.code === "Timeout") return data === null && (await this.write(key, data));
       if (producer !== this.#producer || this.#core.isClosing) return false;
@@ -117,8 +127,16 @@ export class QueueRecords {
     }
   }
 
+  /** Keeps the records open until some work has ended, or for a few seconds of a close. Returns `work`. */
+  finishBeforeClose<T>(work: Promise<T>): Promise<T> {
+    this.#unfinished.add(work);
+    return work.finally(() => this.#unfinished.delete(work));
+  }
+
   /** Waits for the pending writes. */
   async close(): Promise<void> {
+    if (this.#unfinished.size > 0)
+      await within(this.#core.runtime.clock, STALLED_MS, Promise.allSettled(this.#unfinished));
     const producer = this.#producer;
     this.#isClosed = true;
     this.#producer = undefined;
@@ -150,6 +168,7 @@ export class QueueRecords {
 
   #report(error: unknown): void {
     const { context, isClosing } = this.#core;
+    this.#failure = error;
     if (this.#isClosed || isClosing) return;
     const uncounted = "the worker runs without counting crashes, so a job that crashes it never becomes a dead letter";
     const isWaiting = this.isPaused === undefined;
