@@ -56,7 +56,7 @@ export async function startLocked(options = {}) {
     tokenSecretKey: `data:;base64,${SECRET.toString("base64")}`,
     superUserRoles: "root",
   };
-  const queue = await startHandling(options, { settings, network: "tcp" });
+  const queue = await startHandling(options, { settings, network: "ports" });
   const [root, ann] = await Promise.all(["root", "ann"].map(as));
   const admin = new PulsarAdmin({ serviceUrl: queue.t.adminUrl, ...root });
   const sender = queue.newClient(root);
