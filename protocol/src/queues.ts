@@ -6,6 +6,9 @@ export const QUEUE_SUBSCRIPTION = "workers";
 /** The property of that subscription with which `pulsewire apply` marks a queue. Its value is `true`. */
 export const QUEUE_MARK = "pulsewire.queue";
 
+/** The name of the consumer with which `QueueAdmin` removes jobs. It receives none, and is no worker. */
+export const REMOVING_CONSUMER = "pulsewire-queue-admin";
+
 /** Ends the name of the topic in which the jobs of a queue wait for a long delay. */
 export const DELAYED_SUFFIX = "-workers-DELAYED";
 

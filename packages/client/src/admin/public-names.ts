@@ -31,6 +31,9 @@ export type { PolicyOptions } from "./policies/policy-requests.ts";
 export { type PolicyChange, policyChange } from "./policies/policy-requests.ts";
 /** @internal */
 export { type PolicyScope, policyNames } from "./policies/policy-table.ts";
+export type { JobState, QueueJob, QueueStatus } from "./queues/job-states.ts";
+export { QueueAdmin } from "./queues/queue-admin.ts";
+export type { QueueAdminOptions } from "./queues/queue-admin-options.ts";
 export type { Bookies, Brokers, LeaderBroker, Lookups, TopicOwner } from "./resources/brokers.ts";
 export type { ClusterData, Clusters } from "./resources/clusters.ts";
 export type { Namespaces, SplitOptions, UnloadBundleOptions } from "./resources/namespaces.ts";

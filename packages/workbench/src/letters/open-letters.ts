@@ -1,11 +1,11 @@
 import type { StoredMessage } from "@pulsewire/client/admin";
-import { LETTER } from "@pulsewire/protocol/letters";
+import { groupOf } from "@pulsewire/client/letters/letter";
 import { each } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { type CauseGroup, Causes } from "../messages/letter-reason.ts";
 import type { SeenMessage } from "../messages/seen-message.ts";
 import { ENTRY_MS } from "../topics/entry-reads.ts";
-import { parseTopic, partitionNames, type TopicRef, wholeName } from "../topics/topic-name.ts";
+import { partitionNames, type TopicRef } from "../topics/topic-name.ts";
 import {
   type AddressedMessage,
   type Failure,
@@ -15,8 +15,9 @@ import {
   type Marked,
   sourceOf,
 } from "./letter.ts";
-import { subscriptionInName } from "./letter-topics.ts";
 import { lettersIn, opennessIn, opennessOf, SAMPLE_MAX, type Stretch, stretchesOf } from "./stretches.ts";
+
+export { groupOf };
 
 /** The letters of a dead-letter topic that are neither returned nor dismissed. */
 export interface OpenLetters {
@@ -32,14 +33,6 @@ export interface OpenLetters {
 /** The letters of one subscription. */
 export interface LetterGroup extends Failure {
   readonly letters: number;
-}
-
-/** Returns the topic and the subscription in which a letter has failed. */
-export function groupOf(letter: AddressedMessage): Failure {
-  const source = parseTopic(wholeName(letter.source.name)) ?? letter.source;
-  const subscription =
-    letter.properties[LETTER.subscription] ?? subscriptionInName(wholeName(letter.topic), source.name);
-  return { source, subscription };
 }
 
 /** Counts a letter in its group, and returns the key of the group. */

@@ -1,3 +1,4 @@
+import { type UsedWay, usedWaysIn } from "@pulsewire/client/letters/used-ways";
 import { hasCredibleOrigin, LETTER } from "@pulsewire/protocol/letters";
 import { counted } from "@pulsewire/runtime/units";
 import { each, ifAllowed } from "../admin/requests.ts";
@@ -8,7 +9,6 @@ import { RETURNED } from "../topics/own-subscriptions.ts";
 import { parseTopic, partitionNames, shortName, type TopicRef } from "../topics/topic-name.ts";
 import { addToGroups, type LetterGroup } from "./open-letters.ts";
 import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
-import { type UsedWay, usedWaysIn } from "./used-ways.ts";
 import { RETRY_READERS, retryWay } from "./way-back.ts";
 
 /** The returned letters in a retry topic that a subscription has not acknowledged, while no consumer reads them. */

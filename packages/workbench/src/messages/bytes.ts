@@ -1,16 +1,10 @@
-import { fromAnyBase64 } from "@pulsewire/runtime/base64";
+export { fromBase64 } from "@pulsewire/runtime/base64";
 
 /** Node's `Buffer`, which encodes short texts faster than `TextEncoder`. Pages do not have it. */
 const NodeBuffer = (globalThis as { Buffer?: { from(text: string, encoding: "utf8"): Uint8Array } }).Buffer;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-
-/** Decodes base64 with the standard alphabet or the one for URLs. Returns undefined for other text. */
-export function fromBase64(given: string): Uint8Array | undefined {
-  const text = given.replace(/\s+|==?\s*$/g, "");
-  return text.length % 4 === 1 || /[^\w+/-]/.test(text) ? undefined : fromAnyBase64(text);
-}
 
 /** Returns a text in UTF-8. Throws a `TypeError` for half of a surrogate pair, which UTF-8 cannot store. */
 export function toUtf8(text: string): Uint8Array {

@@ -1,7 +1,9 @@
 import type { SchemaInfo, SchemaTypeName } from "@pulsewire/client";
-import type { StoredSchema } from "@pulsewire/client/admin";
+import { schemaHash, schemaInfoOf } from "@pulsewire/client/inspection/schemas";
 import { joined } from "@pulsewire/runtime/joined";
 import { fromUtf8, toUtf8 } from "./bytes.ts";
+
+export { schemaHash, schemaInfoOf };
 
 /** The member `schema` of a line. Only the first line with a schema has its definition and properties. */
 export interface LineSchema {
@@ -16,18 +18,6 @@ export interface LineSchema {
 }
 
 export const UNKNOWN_TYPE = "UNKNOWN";
-
-/** The properties of a KEY_VALUE schema that decide what its payloads mean. */
-const PAIR_PROPERTIES = ["kv.encoding.type", "key.schema.type", "value.schema.type"];
-
-/** Returns a text that is the same for two schemas if their payloads mean the same. */
-export function schemaHash({ type, schema, properties }: SchemaInfo): string {
-  const head = [type, ...(type === "KEY_VALUE" ? PAIR_PROPERTIES.map((name) => properties[name]) : [])].join();
-  // The hash is FNV-1a with 64 bits.
-  let hash = 0xcbf29ce484222325n;
-  for (const byte of joined([toUtf8(head), schema])) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
-  return hash.toString(16).padStart(16, "0");
-}
 
 /** Returns the definitions of the key and the value of a KEY_VALUE schema. Each has its length before it. */
 export function pairDefinitions({ schema }: SchemaInfo): { key: Uint8Array; value: Uint8Array } {
@@ -62,9 +52,4 @@ export function describedSchema({ type, hash, definition, properties = {} }: Lin
 
 function lengthOf({ length }: Uint8Array): Uint8Array {
   return Uint8Array.of(length >>> 24, length >>> 16, length >>> 8, length);
-}
-
-/** Converts a schema of the admin API. The result is wrong for KEY_VALUE, whose definition has another form there. */
-export function schemaInfoOf({ type, data, properties }: StoredSchema): SchemaInfo {
-  return { name: "", type: type as SchemaTypeName, schema: toUtf8(data), properties };
 }

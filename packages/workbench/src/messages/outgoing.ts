@@ -1,29 +1,17 @@
-import type { ProducerMessage, ProducerOptions, SchemaInfo } from "@pulsewire/client";
+import type { ProducerOptions } from "@pulsewire/client";
 import type { StoredSchema } from "@pulsewire/client/admin";
+import { copyOf, type OutgoingMessage, producerMessageOf } from "@pulsewire/client/inspection/outgoing";
 import { type AvroType, indentedJson, parseAvro, parseWrittenJson } from "@pulsewire/schemas";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
 import { holdsJobs } from "../topics/queues.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
-import { isSendableEventTime } from "./event-time.ts";
 import { schemaInfoOf } from "./line-schema.ts";
 import { loadProtobuf, protobufFormat } from "./protobuf-format.ts";
 import { jsonOf, type SeenMessage, textOf } from "./seen-message.ts";
 import { loadCodec } from "./value-codec.ts";
 
-/** A message to send. */
-export interface OutgoingMessage {
-  /** The encoded value, or `null` for a message without a value. */
-  readonly data: Uint8Array | null;
-  /** The schema that `data` is written with, or `null` for none. Default: the latest one, which it must match. */
-  readonly schema?: SchemaInfo | null | undefined;
-  readonly key?: string | Uint8Array | undefined;
-  readonly orderingKey?: Uint8Array | undefined;
-  readonly properties?: Readonly<Record<string, string>> | undefined;
-  readonly eventTime?: number | undefined;
-  readonly deliverAfterMs?: number | undefined;
-  readonly deliverAt?: number | undefined;
-}
+export { copyOf, type OutgoingMessage, producerMessageOf };
 
 /** Larger messages gain nothing from batches, and may need chunks. A producer cannot have both. */
 const BATCHED_BYTES_MAX = 64 * 1024;
@@ -93,36 +81,6 @@ async function sendWith(
   });
   await Promise.allSettled(sending);
   return await Promise.all(sending);
-}
-
-/** Returns a message as the client takes it, without its schema. */
-export function producerMessageOf(message: OutgoingMessage): ProducerMessage {
-  const { data, key, orderingKey, properties, eventTime, deliverAfterMs, deliverAt } = message;
-  const result: ProducerMessage = { data };
-  if (key !== undefined) result.key = key;
-  if (orderingKey !== undefined) result.orderingKey = orderingKey;
-  if (properties !== undefined) result.properties = properties;
-  if (eventTime !== undefined && eventTime !== 0) result.eventTime = eventTime;
-  if (deliverAfterMs !== undefined && deliverAfterMs !== 0) result.deliverAfterMs = deliverAfterMs;
-  else if (deliverAt !== undefined) result.deliverAt = deliverAt;
-  return result;
-}
-
-/**
- * Returns a message that sends another one again as it is. Throws a `TypeError` if the copy would have another meaning:
- * the console can neither encrypt nor send with a schema that is deleted.
- */
-export function copyOf(message: SeenMessage): OutgoingMessage {
-  const { id, content, data, schema, schemaVersion, sentKey, orderingKey, properties, eventTime } = message;
-  if (content.kind === "encrypted") throw new TypeError(`Message ${id} is encrypted, so the console cannot send it`);
-  const rest = { key: sentKey, orderingKey, properties, eventTime: isSendableEventTime(eventTime) ? eventTime : 0 };
-  if (content.kind === "nothing") return { ...rest, data: null };
-  if (schemaVersion !== undefined && schema === undefined) {
-    throw new TypeError(
-      `Version ${schemaVersion} of the schema, with which message ${id} was written, is not available`,
-    );
-  }
-  return { ...rest, data, schema: schema ?? null };
 }
 
 /** Returns the value of a message as a text from which `encodeText` makes the same value again. */

@@ -1,6 +1,15 @@
-import type { GenericRecord, Message, Schema, SchemaInfo } from "@pulsewire/client";
+import type { GenericRecord, Message } from "@pulsewire/client";
+import {
+  gapOf,
+  MessageFields,
+  type ReadMessage,
+  type Undecoded,
+  versionOf,
+} from "@pulsewire/client/inspection/read-message";
 import { jsonForm, LogicalValue, parseValue } from "@pulsewire/schemas";
-import { fromBase64, textIn } from "./bytes.ts";
+import { textIn } from "./bytes.ts";
+
+export { withWriter } from "@pulsewire/client/inspection/read-message";
 
 /** What a message contains, as far as it could be decoded. */
 export type Content =
@@ -12,33 +21,8 @@ export type Content =
   | { readonly kind: "nothing" }
   | { readonly kind: "encrypted" };
 
-/** A message that has been read. */
-export interface SeenMessage {
-  /** The id as clients write it, such as `15:204:-1` or `15:204:-1:3`. */
-  readonly id: string;
-  /** The topic or partition. */
-  readonly topic: string;
-  readonly ledgerId: number;
-  readonly entryId: number;
-  readonly partition: number;
-  readonly batchIndex: number;
-  readonly batchSize: number;
-  readonly key: string | undefined;
-  /** The key as it was sent: bytes if `key` is their base64 form. */
-  readonly sentKey: string | Uint8Array | undefined;
-  readonly orderingKey: Uint8Array | undefined;
-  readonly properties: Readonly<Record<string, string>>;
-  readonly publishTime: number;
-  /** 0 if the producer did not set it. */
-  readonly eventTime: number;
-  readonly producerName: string;
-  readonly sequenceId: number;
-  /** The number of the schema's version, or undefined for a message without a schema. */
-  readonly schemaVersion: number | undefined;
-  /** The schema that the value was written with. Undefined if it has none, or if it cannot be loaded. */
-  readonly schema: SchemaInfo | undefined;
-  readonly replicatedFrom: string | undefined;
-  readonly data: Uint8Array;
+/** A message that has been read and decoded. */
+export interface SeenMessage extends ReadMessage {
   readonly content: Content;
   /** Why the value could not be decoded. Undefined if it could. */
   readonly problem: string | undefined;
@@ -50,24 +34,8 @@ const PARSED_BYTES_MAX = 1024 * 1024;
 /** Values that are nested more often are shown as text. Reading them would exhaust the stack. */
 const DEPTH_MAX = 100;
 
-/** A value that is not decoded yet, with the schema that it was written with. */
-export interface Written {
-  readonly writer: SchemaInfo | undefined;
-  decode(): GenericRecord;
-}
-
-/** Wraps an `autoConsumeSchema`, so that a message tells its schema even if its value cannot be decoded. */
-export function withWriter(auto: Schema<never, GenericRecord>): Schema<never, Written> {
-  const readerFor = (writer: SchemaInfo | undefined): Pick<Schema<never, Written>, "decode"> => {
-    let reader: Pick<typeof auto, "decode"> | undefined;
-    const decode = (data: Uint8Array, key?: Uint8Array): GenericRecord => {
-      reader ??= auto.readerFor?.(writer) ?? auto;
-      return reader.decode(data, key);
-    };
-    return { decode: (data, key) => ({ writer, decode: () => decode(data, key) }) };
-  };
-  return { info: undefined, encode: auto.encode, ...readerFor(undefined), readerFor };
-}
+/** A value of any schema that is not decoded yet. */
+export type Written = Undecoded<GenericRecord>;
 
 /** Copies what the console shows of a message, so that the rest of its batch can be released. */
 export function seenMessage(message: Message<Written>, parsedBytesMax: number = PARSED_BYTES_MAX): SeenMessage {
@@ -98,58 +66,15 @@ export function seenMessage(message: Message<Written>, parsedBytesMax: number = 
 }
 
 /** A message whose value is decoded on first use. It keeps the whole batch in memory. */
-export class MessageView implements SeenMessage {
-  readonly topic: string;
-  readonly ledgerId: number;
-  readonly entryId: number;
-  readonly partition: number;
-  readonly batchIndex: number;
-  readonly batchSize: number;
-  readonly key: string | undefined;
-  readonly orderingKey: Uint8Array | undefined;
-  readonly properties: Readonly<Record<string, string>>;
-  readonly publishTime: number;
-  readonly eventTime: number;
-  readonly producerName: string;
-  readonly sequenceId: number;
-  readonly schemaVersion: number | undefined;
-  readonly schema: SchemaInfo | undefined;
-  readonly replicatedFrom: string | undefined;
-  readonly data: Uint8Array;
+export class MessageView extends MessageFields implements SeenMessage {
   readonly #message: Message<Written>;
   readonly #parsedBytesMax: number;
   #decoded: Pick<SeenMessage, "content" | "problem"> | undefined;
 
   constructor(message: Message<Written>, parsedBytesMax: number = Number.POSITIVE_INFINITY) {
-    const { messageId } = message;
-    this.topic = message.topic;
-    this.ledgerId = messageId.ledgerId;
-    this.entryId = messageId.entryId;
-    this.partition = messageId.partition;
-    this.batchIndex = messageId.batchIndex;
-    this.batchSize = messageId.batchSize;
-    this.key = message.key;
-    this.orderingKey = message.orderingKey;
-    this.properties = message.properties;
-    this.publishTime = message.publishTime;
-    this.eventTime = message.eventTime;
-    this.producerName = message.producerName;
-    this.sequenceId = message.sequenceId;
-    this.schemaVersion = versionOf(message.schemaVersion);
-    this.schema = this.schemaVersion === undefined ? undefined : writerOf(message);
-    this.replicatedFrom = message.replicatedFrom;
-    this.data = message.data;
+    super(message);
     this.#message = message;
     this.#parsedBytesMax = parsedBytesMax;
-  }
-
-  get id(): string {
-    return this.#message.messageId.toString();
-  }
-
-  get sentKey(): string | Uint8Array | undefined {
-    const { key } = this;
-    return key !== undefined && this.#message.hasBase64EncodedKey ? (fromBase64(key) ?? key) : key;
   }
 
   get content(): Content {
@@ -168,25 +93,6 @@ export class MessageView implements SeenMessage {
     const { kind } = message.content;
     return kind === "encrypted" || kind === "nothing" ? kind : undefined;
   }
-}
-
-function gapOf(message: Message<Written>): "encrypted" | "nothing" | undefined {
-  if (message.encryptionContext?.isEncrypted === true) return "encrypted";
-  return message.hasNullValue ? "nothing" : undefined;
-}
-
-function writerOf(message: Message<Written>): SchemaInfo | undefined {
-  try {
-    return message.value.writer;
-  } catch {
-    // The message has no value, or its version of the schema is deleted.
-    return undefined;
-  }
-}
-
-function versionOf(bytes: Uint8Array | undefined): number | undefined {
-  if (bytes === undefined || bytes.length !== 8) return undefined;
-  return Number(new DataView(bytes.buffer, bytes.byteOffset, 8).getBigInt64(0));
 }
 
 function contentOf(message: Message<Written>, parsedBytesMax: number): Pick<SeenMessage, "content" | "problem"> {

@@ -1,9 +1,7 @@
 import type { TopicStats } from "@pulsewire/client/admin";
+import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/protocol/letters";
 
-/** The first part of the names of the console's own subscriptions. */
-export const CONSOLE_SUBSCRIPTION = "pulsewire-console";
-/** The subscription of a dead-letter topic that remembers which letters were returned. */
-export const RETURNED = "pulsewire-console-returned";
+export { CONSOLE_SUBSCRIPTION, RETURNED };
 
 /** Returns whether a subscription belongs to a reader with which a console shows messages. */
 export function isViewer(name: string): boolean {

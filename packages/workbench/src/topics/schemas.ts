@@ -1,13 +1,9 @@
-import type { SchemaPayload, StoredSchema } from "@pulsewire/client/admin";
+import type { SchemaPayload } from "@pulsewire/client/admin";
 import { encodeTopicWithoutDomain } from "@pulsewire/protocol/rest-paths";
-import { ifExists } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { type TopicRef, wholeName } from "./topic-name.ts";
 
-/** Resolves with all versions of a topic's schema, oldest first. Empty for a topic without a schema. */
-export async function schemasOf({ admin }: Cluster, { name }: TopicRef): Promise<StoredSchema[]> {
-  return (await ifExists(admin.schemas.list(wholeName(name)))) ?? [];
-}
+export { schemasOf } from "@pulsewire/client/inspection/schemas";
 
 /** Resolves with the version under which a topic has a schema, or with `undefined`. */
 export async function versionOf(

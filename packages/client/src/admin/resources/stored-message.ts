@@ -18,6 +18,8 @@ export interface StoredMessage {
   readonly eventTime: number;
   /** Time at which the message was sent, in ms since 1970. */
   readonly publishTime: number;
+  /** @internal Time from which a delayed message is delivered, in ms since 1970. */
+  readonly deliverAt?: number;
   /** The name of the producer. */
   readonly producerName: string | undefined;
   /** Whether the message was sent without a value. */
@@ -55,9 +57,11 @@ export async function storedMessages(response: Response, partition: number): Pro
   }
   const [{ key, producerName, properties }, payload] = await contentOf(response);
   const { ledgerId, entryId } = parsePosition(headers.get("x-pulsar-message-id")) ?? EARLIEST_POSITION;
+  const deliverAt = timeFrom(headers.get("x-pulsar-deliver-at-time"));
   const entry = {
     publishTime: timeFrom(headers.get("x-pulsar-publish-time")),
     producerName,
+    ...(deliverAt > 0 && { deliverAt }),
   };
   const count = headers.get("x-pulsar-num-batch-message");
   const place = { ledgerId, entryId, partition };

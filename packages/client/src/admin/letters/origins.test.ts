@@ -1,8 +1,8 @@
 // Reads back where letters come from, where their copies have gone, and which schema they have.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { schemaInfoOf } from "../messages/line-schema.ts";
-import { parseTopic } from "../topics/topic-name.ts";
+import { schemaInfoOf } from "../inspection/schemas.ts";
+import { parseTopic } from "../inspection/topic-name.ts";
 import { LetterSchemas, withNamedSchema } from "./letter-schemas.ts";
 import { isLetterTopicOf, sourceWithin, subscriptionInName } from "./letter-topics.ts";
 import { USED_WAYS, usedWaysIn, withAllEnded, withBegun } from "./used-ways.ts";

@@ -1,5 +1,5 @@
-import { AdminError } from "@pulsewire/client/admin";
 import { describe, expect, it } from "vitest";
+import { AdminError } from "../http/admin-error.ts";
 import { each, ifAllowed, ifExists } from "./requests.ts";
 
 const rejected = (...answer: ConstructorParameters<typeof AdminError>): Promise<never> =>

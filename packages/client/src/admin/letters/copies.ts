@@ -1,24 +1,25 @@
 import { LETTER } from "@pulsewire/protocol/letters";
-import { ifAllowed } from "../admin/requests.ts";
-import type { Cluster } from "../cluster.ts";
-import { copyOf, type OutgoingMessage, sendAll } from "../messages/outgoing.ts";
-import { readTopic } from "../topics/contents.ts";
-import { isCompacted, subscriptionsIn } from "../topics/subscriptions.ts";
-import { parseTopic, type TopicRef, wholeName } from "../topics/topic-name.ts";
-import { UsageError } from "../usage-error.ts";
+import { QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
+import { readTopic } from "../inspection/contents.ts";
+import { copyOf, type OutgoingMessage } from "../inspection/outgoing.ts";
+import { ifAllowed } from "../inspection/requests.ts";
+import { isCompacted, subscriptionsIn } from "../inspection/subscriptions.ts";
+import { parseTopic, type TopicRef, wholeName } from "../inspection/topic-name.ts";
+import { UsageError } from "../inspection/usage-error.ts";
 import { type Letter, nameOf, originalPartition, originOf, ownPropertiesOf } from "./letter.ts";
+import type { LetterAccess } from "./letter-access.ts";
 import { LetterSchemas } from "./letter-schemas.ts";
 import type { RetryWay, WayBack } from "./way-back.ts";
 
 /** Sends the copies of letters. */
 export class Copies {
-  readonly #cluster: Cluster;
+  readonly #cluster: LetterAccess;
   readonly #correction: Partial<OutgoingMessage>;
   readonly #schemas: LetterSchemas;
   readonly #partitions = new Map<string, readonly string[]>();
   readonly #subscribed = new Set<string>();
 
-  constructor(cluster: Cluster, correction: Partial<OutgoingMessage>) {
+  constructor(cluster: LetterAccess, correction: Partial<OutgoingMessage>) {
     this.#cluster = cluster;
     this.#correction = correction;
     this.#schemas = new LetterSchemas(cluster);
@@ -39,7 +40,7 @@ export class Copies {
       unsent.delete(copy);
     };
     while (unsent.size > 0) {
-      await this.#sendAll(way.topic, [...unsent.keys()], onSent).catch(async (error: { code?: string }) => {
+      await this.#cluster.send(way.topic, [...unsent.keys()], onSent).catch(async (error: { code?: string }) => {
         // A retry topic misses the versions that no letter has had, so it can reject one that its source has accepted.
         const [first] = unsent.keys();
         if (error.code !== "IncompatibleSchema" || !first?.schema) throw error;
@@ -65,6 +66,7 @@ export class Copies {
       ...(originId !== undefined && { [LETTER.originId]: originId }),
       [LETTER.retries]: "0",
       [LETTER.returned]: nameOf(letter),
+      ...(subscription === QUEUE_SUBSCRIPTION && { [LETTER.jobId]: letter.jobId }),
     };
     if (copy.data === null) return { ...copy, properties, schema: null };
     const written = copy.schema === null ? await this.#schemas.of(letter) : copy.schema;
@@ -82,17 +84,8 @@ export class Copies {
       group.originals.set(copy.schema === null ? { ...copy, schema: await this.#schemas.of(letter) } : copy, letter);
     }
     for (const { to, originals } of groups.values()) {
-      await this.#sendAll(to, [...originals.keys()], (sent) => confirmed.push(originals.get(sent) as Letter));
+      await this.#cluster.send(to, [...originals.keys()], (sent) => confirmed.push(originals.get(sent) as Letter));
     }
-  }
-
-  /** A job may have fitted only with its compression. ZSTD needs WebAssembly in a page, which the console's policy forbids. */
-  #sendAll(
-    topic: TopicRef,
-    copies: readonly OutgoingMessage[],
-    onSent: (copy: OutgoingMessage) => void,
-  ): Promise<string[]> {
-    return sendAll(this.#cluster, topic, copies, onSent, "document" in globalThis ? "ZLIB" : "ZSTD");
   }
 
   #copyOf(letter: Letter): OutgoingMessage {

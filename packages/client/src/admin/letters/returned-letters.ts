@@ -1,11 +1,13 @@
-import type { Consumer, MessageId } from "@pulsewire/client";
+import { CONSOLE_SUBSCRIPTION, RETURNED } from "@pulsewire/protocol/letters";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
-import { created } from "../admin/requests.ts";
-import type { Cluster } from "../cluster.ts";
-import { CONSOLE_SUBSCRIPTION, RETURNED } from "../topics/own-subscriptions.ts";
-import { keyOf, type Position } from "../topics/positions.ts";
-import { settablePropertiesOf } from "../topics/subscriptions.ts";
-import { UsageError } from "../usage-error.ts";
+import type { Consumer } from "../../consuming/options/consumer.ts";
+import type { MessageId } from "../../messages/message-id.ts";
+import type { Cluster } from "../inspection/cluster.ts";
+import { keyOf, type Position } from "../inspection/positions.ts";
+import { created } from "../inspection/requests.ts";
+import { settablePropertiesOf } from "../inspection/subscriptions.ts";
+import { UsageError } from "../inspection/usage-error.ts";
+import { acknowledgeEntries, type Timers } from "./acknowledging.ts";
 
 /**
  * The returned messages of batches that also have open ones: a hexadecimal mask for each entry. They are properties of
@@ -17,14 +19,6 @@ export type ReturnedParts = Readonly<Record<string, string>>;
 const PARTS_MAX = 2000;
 
 type Properties = Readonly<Record<string, string>>;
-
-/** Time limit for the broker to confirm acknowledgements, in ms. A consumer without a connection would wait forever. */
-const CONFIRMATION_MS = 10_000;
-
-/** The part of the runtime's `Clock` that limits a wait. */
-export interface Timers {
-  setTimer(delayMs: number, callback: () => void): { cancel(): void };
-}
 
 /** Resolves with the properties of a subscription of a topic or partition. A missing subscription has none. */
 export async function propertiesOf({ admin }: Cluster, name: string, subscription: string): Promise<Properties> {
@@ -92,7 +86,10 @@ export class ReturnedLetters implements AsyncDisposable {
       .catch((error: { code?: string }) => {
         if (error.code !== "ConsumerBusy") throw error;
         if (!isOwn) throw new UsageError(`A consumer of ${subscription} is reading ${name}, so the letters stay there`);
-        throw new UsageError(`Another console or command is returning the letters of ${name}. Wait until it has ended`);
+        throw new UsageError(
+          `Another console or command is returning the letters of ${name}. Wait until it has ended`,
+          { cause: error },
+        );
       });
     try {
       return new ReturnedLetters(cluster, place, consumer, await propertiesOf(cluster, name, subscription));
@@ -116,19 +113,8 @@ export class ReturnedLetters implements AsyncDisposable {
 
   /** Resolves once the broker has confirmed that it remembers the letters. Rejects if it does not answer in time. */
   async add(ids: readonly MessageId[], clock: Timers): Promise<void> {
-    const { MessageId } = await import("@pulsewire/client");
-    const { name } = this.#place;
     const { parts, whole } = withLetters(partsIn(this.#properties), ids);
-    const entryOf = ({ ledgerId, entryId, partition }: MessageId): MessageId =>
-      MessageId.of({ ledgerId, entryId, partition, topic: name });
-    await new Promise((resolve, reject) => {
-      const timer = clock.setTimer(CONFIRMATION_MS, () =>
-        reject(new UsageError(`The broker of ${name} does not answer. Repeat this when the cluster is back`)),
-      );
-      Promise.all(whole.map((id) => this.#consumer.acknowledge(id.batchIndex < 0 ? id : entryOf(id))))
-        .finally(() => timer.cancel())
-        .then(resolve, reject);
-    });
+    await acknowledgeEntries(this.#consumer, whole, clock);
     const others = Object.entries(this.#properties).filter((property) => !isPart(property));
     if (JSON.stringify(parts) !== JSON.stringify(partsIn(this.#properties))) {
       await this.store({ ...Object.fromEntries(others), ...parts });

@@ -1,8 +1,9 @@
 import { LETTER } from "@pulsewire/protocol/letters";
-import { each, ifExists } from "../admin/requests.ts";
-import type { Cluster } from "../cluster.ts";
-import { parsePosition } from "../topics/positions.ts";
-import { parseTopic, partitionNames } from "../topics/topic-name.ts";
+import type { Cluster } from "../inspection/cluster.ts";
+import { parsePosition } from "../inspection/positions.ts";
+import { each, ifExists } from "../inspection/requests.ts";
+import { parseTopic, partitionNames } from "../inspection/topic-name.ts";
+import type { LetterAccess } from "./letter-access.ts";
 import { lettersIn, wholeStretch } from "./stretches.ts";
 import type { RetryWay } from "./way-back.ts";
 
@@ -57,7 +58,7 @@ export function withAllEnded(ways: readonly UsedWay[]): UsedWay[] {
 }
 
 /** Resolves with the names of the letters whose copies an interrupted return has stored. Reads nothing older. */
-export async function copiesSince(cluster: Cluster, ways: readonly UsedWay[]): Promise<Set<string>> {
+export async function copiesSince(cluster: LetterAccess, ways: readonly UsedWay[]): Promise<Set<string>> {
   const names = new Set<string>();
   for (const [name, text] of ways.flatMap(({ ends }) => Object.entries(ends ?? {}))) {
     const topic = parseTopic(name);

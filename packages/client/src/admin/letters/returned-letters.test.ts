@@ -1,8 +1,8 @@
-import { MessageId } from "@pulsewire/client";
+import { RETURNED } from "@pulsewire/protocol/letters";
 import { ManualClock } from "@pulsewire/runtime";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { RETURNED } from "../topics/own-subscriptions.ts";
+import { MessageId } from "../../messages/message-id.ts";
 import { isReturnedPart, partsIn, ReturnedLetters } from "./returned-letters.ts";
 
 const PLACE = { name: "persistent://a/b/t-s-DLQ", subscription: RETURNED };

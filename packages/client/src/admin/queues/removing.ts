@@ -1,0 +1,77 @@
+import { LONG_DELAY_MS, QUEUE_SUBSCRIPTION, REMOVING_CONSUMER } from "@pulsewire/protocol/queues";
+import type { Consumer } from "../../consuming/options/consumer.ts";
+import { PulsarError } from "../../errors/errors.ts";
+import type { MessageId } from "../../messages/message-id.ts";
+import type { ParsedJobId } from "../../queue/job-id.ts";
+import { acknowledgeEntries } from "../letters/acknowledging.ts";
+import type { FailedJobs } from "./failed-jobs.ts";
+import { findJob } from "./finding.ts";
+import { JOB_STATES, type JobState } from "./job-states.ts";
+import type { QueueAccess } from "./queue-access.ts";
+import type { StoredJob } from "./stored-job.ts";
+
+/** Number of jobs that are acknowledged together. */
+const GROUP_MAX = 1000;
+
+/** Removes a job, and resolves with whether it was found. Searches in the order in which a job passes the states. */
+export async function removeJob(queue: QueueAccess, failed: FailedJobs, id: ParsedJobId): Promise<boolean> {
+  let isFound = false;
+  for (const state of JOB_STATES) {
+    const found = await findJob(queue, id, state);
+    if (found.length === 0) continue;
+    for (const job of found) requireAlone(job, state);
+    if (state === "failed") return (await failed.dismiss(found)) > 0 || isFound;
+    await using consumer = await openRemover(queue, state);
+    const ids = found.map(({ messageId }) => messageId);
+    await acknowledgeEntries(consumer, ids, queue.clock);
+    // A job that has not left its first topic has no letters, and a search for them would read two topics.
+    if (state !== "retrying") return true;
+    isFound = true;
+  }
+  return isFound;
+}
+
+/** Removes all jobs of a state. */
+export async function clearJobs(queue: QueueAccess, failed: FailedJobs, state: JobState): Promise<void> {
+  if (state === "failed") await failed.dismiss();
+  else if (state === "waiting") await clearWaiting(queue);
+  else if (await queue.subscriptionIn(state))
+    await queue.admin.subscriptions.skipAll(queue.topics[state], QUEUE_SUBSCRIPTION);
+}
+
+/** Only dead letters have a record of single messages in a batch, and only if the reader can tell them apart. */
+function requireAlone({ jobsInEntry, batchIndex, id, topic }: StoredJob, state: JobState): void {
+  if (jobsInEntry === 1 || (state === "failed" && batchIndex >= 0)) return;
+  throw new PulsarError(
+    "Unsupported",
+    `message ${id} of ${topic} is in a batch of ${jobsInEntry} jobs, which the broker can only remove together; ` +
+      "disable batching in the producer of these jobs",
+  );
+}
+
+/** Some senders store reminders among the waiting jobs, and `skipAll` would delete those too. */
+async function clearWaiting(queue: QueueAccess): Promise<void> {
+  const stretches = await queue.stretchesOf("waiting");
+  if (stretches.length === 0) return;
+  const nowMs = queue.clock.now();
+  await using consumer = await openRemover(queue, "waiting");
+  const ids: MessageId[] = [];
+  for await (const { dueAt, publishTime, batchIndex, messageId } of queue.jobsIn(stretches)) {
+    const isReminder = dueAt > nowMs && dueAt - publishTime >= LONG_DELAY_MS;
+    if (!isReminder && batchIndex <= 0) ids.push(messageId);
+    if (ids.length === GROUP_MAX) await acknowledgeEntries(consumer, ids.splice(0), queue.clock);
+  }
+  await acknowledgeEntries(consumer, ids, queue.clock);
+}
+
+/** Pulsar cannot skip a chosen message, but any consumer can acknowledge it. This one has no permits, so it receives nothing. */
+async function openRemover(queue: QueueAccess, state: JobState): Promise<Consumer> {
+  return (await queue.client()).subscribe({
+    topic: queue.topics[state],
+    subscription: QUEUE_SUBSCRIPTION,
+    type: "Shared",
+    consumerName: REMOVING_CONSUMER,
+    receiverQueueSize: 0,
+    ackReceiptEnabled: true,
+  });
+}
