@@ -6,7 +6,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { definitionsIn } from "@pulsewire/workbench/definitions/exported";
+import { checkSchedules, definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import { afterAll, beforeAll, vi } from "vitest";
 import { copyDefinitions } from "../../packages/tools/src/schema/modules/definition-copies.ts";
 import { hostModule } from "../../packages/tools/src/schema/modules/module-host.ts";
@@ -53,6 +53,7 @@ function startHost(exports, creators) {
   void hostModule(
     async () => exports,
     definitionsIn,
+    checkSchedules,
     copyDefinitions,
     () => creators,
     Object.assign(host, { send: sendTo(child) }),

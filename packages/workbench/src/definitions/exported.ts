@@ -37,3 +37,11 @@ export function definitionsIn(exported: unknown): Exported {
   }
   return { topics, subscriptions };
 }
+
+/**
+ * Rejects for a wrong cron expression or zone of a queue. The copy of the client that has defined the queue checks them.
+ * The process of a user's module gets only the text of this function too.
+ */
+export async function checkSchedules({ topics }: Exported): Promise<void> {
+  for (const topic of topics.keys()) await Reflect.get(topic, Symbol.for("pulsewire.queue"))?.checkSchedules?.();
+}

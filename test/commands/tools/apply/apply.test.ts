@@ -365,3 +365,9 @@ test("turns on deduplication after a creation whose answer was lost, or says wha
     said(1, /only if the setup declares deduplicationEnabled/),
   );
 });
+
+test("rejects a wrong cron expression before it changes anything", async ({ apply, admin }) => {
+  const chores = defineQueue("chores", { schedules: { nightly: { cron: "0 25 * * *", job: "clean" } } });
+  expect(await apply([chores])).toMatchObject(said(1, /the schedule "nightly" of chores is invalid: cron "0 25 /));
+  expect(await admin.topics.list("public/default")).toEqual([]);
+});

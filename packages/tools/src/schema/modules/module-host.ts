@@ -1,7 +1,7 @@
 import type { SchemaInfo, TopicDefinition } from "@pulsewire/client";
 import type { negotiatorOf } from "@pulsewire/client/codecs";
 import type { Shape } from "@pulsewire/schemas";
-import type { definitionsIn } from "@pulsewire/workbench/definitions/exported";
+import type { checkSchedules, definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import type { watchCreators } from "./creators.ts";
 import type { Copied, copyDefinitions } from "./definition-copies.ts";
 
@@ -49,6 +49,7 @@ export type Loaded = { readonly topics: readonly ExportedTopic[] } | { readonly 
 export async function hostModule(
   load: () => Promise<unknown>,
   find: typeof definitionsIn,
+  check: typeof checkSchedules,
   copy: typeof copyDefinitions,
   watch: typeof watchCreators,
   process: NodeJS.Process,
@@ -104,6 +105,7 @@ export async function hostModule(
   try {
     const creators = watch();
     const exported = find(await load());
+    await check(exported);
     const found = exported.topics;
     const definitions = [...found.keys(), ...exported.subscriptions.keys()];
     // What the module has started, such as a connection to a database, may fail without affecting its definitions.

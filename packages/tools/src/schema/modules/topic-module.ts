@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { serialize } from "node:v8";
 import type { Clock, Timer } from "@pulsewire/runtime";
-import { definitionsIn } from "@pulsewire/workbench/definitions/exported";
+import { checkSchedules, definitionsIn } from "@pulsewire/workbench/definitions/exported";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../../printable.ts";
 import { watchCreators } from "./creators.ts";
@@ -139,7 +139,7 @@ function startHost(
   const hooks = `process.getBuiltinModule("node:module").registerHooks?.({ resolve: ${resolveAsCompiled} });`;
   const load = `() => import(${JSON.stringify(pathToFileURL(file).href)})`;
   const program = `${loader === "node" ? hooks : ""}
-    await (${hostModule})(${load}, ${definitionsIn}, ${copyDefinitions}, ${watchCreators}, process);`;
+    await (${hostModule})(${load}, ${definitionsIn}, ${checkSchedules}, ${copyDefinitions}, ${watchCreators}, process);`;
   const flags = [...process.execArgv, ...(tsx ? ["--import", tsx.url] : []), "--no-warnings", "--input-type=module"];
   // Modules read `process.argv[1]` to learn whether they are the main program.
   const args = [...flags, "-e", program, process.execPath];
