@@ -18,6 +18,7 @@ import { parseTopic } from "../messages/parse-topic.ts";
 import { copyOfMessage } from "../messages/producer-message.ts";
 import { checkOptions, describe, duration, optionalText } from "../options/check-options.ts";
 import { isDefinition } from "../producing/options/topic-definition.ts";
+import { isQueue } from "../queue/queue-link.ts";
 import type { Reader } from "../reading/reader.ts";
 import { inputOf } from "../schema/negotiator.ts";
 import { Connection, type PulsarEvents, type PulsarStatus, type PulsarTransportOptions } from "./connection.ts";
@@ -150,7 +151,7 @@ export class ClientPulsar extends ClientProxy {
     return this.#connecting;
   }
 
-  /** Sends an event, also if nothing subscribes to the result. Logs a failure. */
+  /** Sends an event or a job, also if nothing subscribes to the result. Logs a failure. The id of a job has its `jobId`. */
   override emit<TResult = MessageId, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
     const result = super.emit.call(this.#remembering(pattern, data), pattern, data) as Observable<TResult>;
     const ended: Promise<unknown> = lastValueFrom(result)
@@ -162,8 +163,8 @@ export class ClientPulsar extends ClientProxy {
   }
 
   /**
-   * Sends a request for each subscriber of the result, and emits its replies. Without the option `replyTopic`, the result
-   * fails at once with code `InvalidConfiguration`.
+   * Sends a request for each subscriber of the result, and emits its replies. Without the option `replyTopic`, and for a
+   * queue, the result fails at once with code `InvalidConfiguration`.
    */
   // biome-ignore lint/suspicious/noExplicitAny: Nest declares these defaults.
   override send<TResult = any, TInput = any>(pattern: unknown, data: TInput): Observable<TResult> {
@@ -222,6 +223,11 @@ export class ClientPulsar extends ClientProxy {
 
   /** Sends a request. Returns a function that stops waiting for its replies. */
   protected override publish(packet: ReadPacket, callback: (packet: WritePacket) => void): () => void {
+    if (isQueue(packet.pattern)) {
+      throw new InvalidConfigurationError(
+        `cannot send a request to the queue ${packet.pattern.name}, because a job has no reply; use emit`,
+      );
+    }
     const replyTopic = this.#replyTopic;
     if (replyTopic === undefined) {
       throw new InvalidConfigurationError(

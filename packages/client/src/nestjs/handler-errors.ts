@@ -4,6 +4,7 @@ import { ModulesContainer } from "@nestjs/core";
 import { BaseRpcExceptionFilter } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import { catchError, concatWith, from, mergeMap, type Observable, throwError } from "rxjs";
+import { postponeErrorIn } from "../consuming/engine/queue/postponing.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
 import { outageOf } from "../errors/outage.ts";
@@ -45,7 +46,7 @@ export function keepHandlerErrors(): void {
     if (call instanceof RequestContext) call.isFiltered = true;
     // The filter starts at once, so that it keeps the asynchronous context of the call.
     const filtered = new Promise((resolve) => resolve(handle.apply(this, args))).catch((thrown: unknown) => {
-      if (thrown !== error && !isDecisive(thrown) && !reported.has(call.getConsumer())) {
+      if (thrown !== error && !isDecisive(thrown, call) && !reported.has(call.getConsumer())) {
         reported.add(call.getConsumer());
         new Logger("ServerPulsar").warn(
           `${call.getTopic()}: an exception filter has thrown ${new ErrorReport(thrown, call.redaction).summary}. The handler's own error is used instead. A filter for HTTP has to check host.getType()`,
@@ -77,15 +78,16 @@ function redirectDefaultLog(): void {
 
 /** Waits for a filter, and fails with the handler's error. The filter can only classify an ordinary error. */
 function failureAfter(results: Observable<unknown>, error: unknown, call: EventContext): Observable<unknown> {
-  const isOrdinary = !isDecisive(error, call.hasBreaker);
+  const isOrdinary = !isDecisive(error, call, call.hasBreaker);
   return results.pipe(
-    catchError((chosen: unknown) => throwError(() => (isOrdinary && isDecisive(chosen) ? chosen : error))),
+    catchError((chosen: unknown) => throwError(() => (isOrdinary && isDecisive(chosen, call) ? chosen : error))),
     concatWith(throwError(() => error)),
   );
 }
 
 /** Returns whether an error tells the consumer what to do with the event. */
-function isDecisive(thrown: unknown, withSends = false): boolean {
+function isDecisive(thrown: unknown, call: CallContext, withSends = false): boolean {
   const error = explained(thrown);
+  if (call instanceof EventContext && call.isJob && postponeErrorIn(error) !== undefined) return true;
   return error instanceof FinalError || outageOf(error, withSends) !== undefined;
 }

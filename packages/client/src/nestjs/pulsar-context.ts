@@ -49,6 +49,16 @@ export class PulsarContext<T = unknown> extends BaseRpcContext<
     return this.args[3].attempt;
   }
 
+  /**
+   * Returns the id of the job, which is the `jobId` from `emit` or `client.send` in each attempt. Throws
+   * `InvalidConfigurationError` unless the handler's pattern is a queue.
+   */
+  getJobId(): string {
+    const { jobId } = this.args[3];
+    if (jobId !== undefined) return jobId;
+    throw new InvalidConfigurationError("getJobId needs an event handler whose pattern is the result of defineQueue");
+  }
+
   /** Returns a signal that is aborted when the time of the request, of the handler or of the drain has run out. */
   getSignal(): AbortSignal {
     return this.args[3].signal;
@@ -76,6 +86,8 @@ export class CallContext extends PulsarContext {
 export class EventContext extends CallContext {
   /** Whether the consumer has a circuit breaker. */
   hasBreaker = false;
+  /** Whether the consumer is the worker of a queue. */
+  isJob = false;
 }
 
 /** The context of a message whose caller waits for a reply. */

@@ -1,5 +1,6 @@
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
+import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import { AlreadyClosedError } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
@@ -37,6 +38,11 @@ export class RouteConsumer {
   /** A promise for the end of each running handler. None of them rejects. */
   get running(): Promise<unknown>[] {
     return Array.from(this.#calls, ({ ended }) => ended);
+  }
+
+  /** The time in ms in which the running jobs of a queue end or reach their limit. 0 without such jobs. */
+  get drainMs(): number {
+    return (this.#consumer as Partial<SubscriptionConsumer>).handlers?.drainMs?.() ?? 0;
   }
 
   /** Calls the handlers until the consumer is closed. */

@@ -1,11 +1,14 @@
 import type { MessageHandler } from "@nestjs/microservices";
+import { QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { RunOptions } from "../consuming/options/run-options.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import { optionalFunction } from "../options/check-options.ts";
 import { NESTJS_DEFAULTS } from "../options/defaults.ts";
-import { isSameOption, type TopicDefinition } from "../producing/options/topic-definition.ts";
+import { isDefinition, isSameOption, type TopicDefinition } from "../producing/options/topic-definition.ts";
+import { isQueue } from "../queue/queue-link.ts";
+import { checkRun, workerOptionsOf } from "../queue/queue-options.ts";
 import type { TransactionOptions } from "../transactions/transaction.ts";
 import { unexplained } from "./explained-error.ts";
 import type { Topics } from "./patterns.ts";
@@ -16,6 +19,8 @@ import type { Topics } from "./patterns.ts";
  *
  * - `type` is `Shared`. For events of a topic whose definition has a key, it is `Key_Shared`.
  * - For requests, `concurrency` is 100, and there is no `circuitBreaker`.
+ *
+ * The handler of a queue accepts only the options of a worker and of its `run`, and gets none from `ServerPulsar`.
  */
 export interface PulsarHandlerOptions
   extends Partial<Omit<ConsumerOptions<unknown, TopicDefinition<unknown>>, ReservedOption>>,
@@ -54,27 +59,47 @@ export interface Route {
 /** Groups handlers by topic and subscription. Throws `InvalidConfigurationError` if handlers contradict each other. */
 export function routesOf(all: readonly Handler[], defaults: PulsarHandlerOptions, topics: Topics): Route[] {
   const groups = new Map<string, { topic: TopicDefinition<unknown>; handlers: [Handler, ...Handler[]] }>();
+  const queues = all.map(({ pattern }) => topics.of(pattern)).filter(isQueue);
   for (const handler of all) {
-    const topic = topics.of(handler.pattern);
-    const subscription = handler.options.subscription ?? defaults.subscription;
+    const named = topics.of(handler.pattern);
+    const queue = isDefinition(handler.pattern) ? undefined : queues.find((own) => fullNameOf(own) === named.name);
+    const topic = queue ?? named;
+    if (isQueue(topic) && !handler.isEventHandler) {
+      throw new InvalidConfigurationError(
+        `@MessagePattern cannot handle the queue ${topic.name}, because a job has no reply; use @EventPattern`,
+      );
+    }
+    const subscription = isQueue(topic) ? QUEUE_SUBSCRIPTION : (handler.options.subscription ?? defaults.subscription);
     if (subscription === undefined) {
       throw new InvalidConfigurationError(`the handler of ${topic.name} needs a subscription; set it in ServerPulsar`);
     }
-    const name = `subscription ${subscription} of ${parseTopic(topic.name)}`;
+    const name = `subscription ${subscription} of ${fullNameOf(topic)}`;
     const group = groups.get(name);
     if (group === undefined) groups.set(name, { topic, handlers: [handler] });
     else {
-      const conflict = group.handlers.map((other) => conflictOf(handler, other)).find(Boolean);
-      const problem = conflict ?? (group.topic.schema === topic.schema ? undefined : "have different schemas");
+      const remedy = isQueue(topic) ? "they share one worker of the queue" : "give one of them another subscription";
+      const conflict = group.handlers.map((other) => conflictOf(handler, other, remedy)).find(Boolean);
+      const problem = conflict ?? differenceOf(group.topic, topic);
       if (problem !== undefined) throw new InvalidConfigurationError(`two handlers of the ${name} ${problem}`);
       group.handlers.push(handler);
     }
   }
-  return [...groups.values()].map(({ topic, handlers }) => routeOf(topic, handlers, defaults));
+  return [...groups.values()].map(({ topic, handlers }) =>
+    isQueue(topic) ? workerRouteOf(topic, handlers) : routeOf(topic, handlers, defaults),
+  );
 }
 
-function conflictOf(one: Handler, other: Handler): string | undefined {
-  const remedy = "give one of them another subscription";
+function fullNameOf({ name }: TopicDefinition<unknown>): string {
+  return parseTopic(name).toString();
+}
+
+function differenceOf(one: TopicDefinition<unknown>, other: TopicDefinition<unknown>): string | undefined {
+  if (one !== other && (isQueue(one) || isQueue(other)))
+    return "have different definitions of the queue; pass the same one";
+  return one.schema === other.schema ? undefined : "have different schemas";
+}
+
+function conflictOf(one: Handler, other: Handler, remedy: string): string | undefined {
   if (!one.isEventHandler || !other.isEventHandler) return `cannot share it with @MessagePattern; ${remedy}`;
   const others: Record<string, unknown> = { ...other.options };
   for (const [name, value] of definedIn(one.options)) {
@@ -115,12 +140,10 @@ function routeOf(topic: TopicDefinition<unknown>, handlers: Route["handlers"], d
     }
     consumer.circuitBreaker = false;
   }
-  const decide = optionalFunction("onError", onError);
-  const decideByThrown: typeof onError = decide && ((error, ...rest) => decide(unexplained(error), ...rest));
   const run = {
     concurrency,
     orderedByKey,
-    onError: decideByThrown,
+    onError: withThrownError(onError),
     handlerTimeoutMs,
     transaction,
   } as RunOptions<unknown>;
@@ -134,4 +157,31 @@ function routeOf(topic: TopicDefinition<unknown>, handlers: Route["handlers"], d
     sharesRequests: !isEventHandler && isShared && !orderedByKey && consumer.subscriptionMode !== "NonDurable",
     ignoresKeysByDefault: isEventHandler && isShared && layers.slice(1).every((layer) => layer.type === undefined),
   };
+}
+
+function workerRouteOf(queue: TopicDefinition<unknown>, handlers: Route["handlers"]): Route {
+  const options: PulsarHandlerOptions = Object.fromEntries(handlers.flatMap(({ options }) => definedIn(options)));
+  const { concurrency, onError, handlerTimeoutMs, orderedByKey, transaction, ...own } = options;
+  const consumer = { ...queue, ...own };
+  try {
+    checkRun({ orderedByKey, transaction });
+    workerOptionsOf(queue, consumer);
+  } catch (cause) {
+    const reason = (cause as Error).message.replace(/^InvalidConfiguration: /, "");
+    throw new InvalidConfigurationError(`the handler of ${queue.name} is invalid: ${reason}`, { cause });
+  }
+  return {
+    topic: queue,
+    handlers,
+    consumer: consumer as Route["consumer"],
+    run: { concurrency, onError: withThrownError(onError), handlerTimeoutMs } as RunOptions<unknown>,
+    sharesRequests: false,
+    ignoresKeysByDefault: false,
+  };
+}
+
+/** Lets `onError` see the error as the application has thrown it. */
+function withThrownError(onError: PulsarHandlerOptions["onError"]): PulsarHandlerOptions["onError"] {
+  const decide = optionalFunction("onError", onError);
+  return decide && ((error, ...rest) => decide(unexplained(error), ...rest));
 }

@@ -30,9 +30,14 @@ import { Shutdown } from "./shutdown.ts";
  */
 export const PULSAR_TRANSPORT: symbol = Symbol.for("@pulsewire/client/nestjs");
 
-/** Options of `ServerPulsar`. The options of handlers, such as `subscription`, are the defaults of all handlers. */
+const DRAIN_MS = 20_000;
+
+/** Options of `ServerPulsar`. The options of handlers, such as `subscription`, are the defaults of all handlers but those of queues. */
 export interface ServerPulsarOptions extends PulsarTransportOptions, PulsarHandlerOptions {
-  /** Time limit in ms for running handlers at shutdown. The broker delivers unfinished messages again. Default 20,000. */
+  /**
+   * Time limit in ms for running handlers at shutdown. The broker delivers unfinished messages again. Default 20,000, or
+   * until the running jobs of a queue reach their `handlerTimeoutMs`.
+   */
   drainTimeoutMs?: number;
   /** Turns `{ id, response, err, isDisposed }` into the value of a reply. Bytes are sent as they are. */
   serializer?: ConsumerSerializer;
@@ -65,7 +70,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
   readonly #coders: Pick<ServerPulsarOptions, "serializer" | "deserializer">;
   readonly #defaults: PulsarHandlerOptions;
   readonly #topics: Topics;
-  readonly #drainTimeoutMs: number;
+  readonly #drainTimeoutMs: number | undefined;
   readonly #connection: Connection;
   readonly #handlers: Handler[] = [];
   readonly #consumers: RouteConsumer[] = [];
@@ -80,7 +85,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
     this.#coders = options;
     this.#defaults = defaults;
     this.#topics = new Topics(namespace);
-    this.#drainTimeoutMs = delay("drainTimeoutMs", drainTimeoutMs, 20_000);
+    this.#drainTimeoutMs = drainTimeoutMs === undefined ? undefined : delay("drainTimeoutMs", drainTimeoutMs, DRAIN_MS);
     this.#connection = new Connection(options, this.logger);
     keepHandlerErrors();
   }
@@ -136,7 +141,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
     for (const route of routes) {
       const consumer = await this.#subscribe(route);
       if (this.#closing !== undefined) {
-        await consumer.close(this.#drainTimeoutMs);
+        await consumer.close(this.#drainMsOf([consumer]));
         throw new AlreadyClosedError("the server was closed while it subscribed");
       }
       this.#consumers.push(consumer);
@@ -169,7 +174,7 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
       this.#connection.report(`${topic.name}: the subscription ${options.subscription} has ended`, error);
       this.#connection.setStatus("disconnected");
       // An attached consumer would keep messages from the other instances.
-      return consumer.close(this.#drainTimeoutMs);
+      return consumer.close(this.#drainMsOf([consumer]));
     });
   }
 
@@ -183,9 +188,13 @@ export class ServerPulsar extends Server implements CustomTransportStrategy {
     });
   }
 
+  #drainMsOf(consumers: readonly RouteConsumer[]): number {
+    return this.#drainTimeoutMs ?? Math.max(DRAIN_MS, ...consumers.map(({ drainMs }) => drainMs));
+  }
+
   async #close(): Promise<void> {
     const connection = this.#connection;
-    let timeoutMs = this.#drainTimeoutMs;
+    let timeoutMs = this.#drainMsOf(this.#consumers);
     if (this.#consumers.length > 0) {
       connection.announceDrain();
       const serve = (route: Route): Promise<RouteConsumer | undefined> => this.#serveAtShutdown(route);
