@@ -44,7 +44,8 @@ async function expectKept(site, namespace, hasExpiry): Promise<string> {
   // The broker can delete this topic only after its message has expired.
   await until("the deletions", 200_000, async () => !(await topics()).some((name) => [emptied, idle].includes(name)));
   expect(await owned()).toEqual(before);
-  expect((await admin.topics.stats(jobs.name)).subscriptions.workers.msgBacklog).toBe(3);
+  const backlogOf = async (topic) => (await admin.topics.stats(topic)).subscriptions.workers.msgBacklog;
+  expect([await backlogOf(jobs.name), await backlogOf(`${jobs.name}-workers-DELAYED`)]).toEqual([2, 1]);
   await applied(0, site, module, "--check");
 
   const accepted = await applied(0, site, write(namespace, service("{ subscriptionExpirationTime: 90 }")));

@@ -321,14 +321,21 @@ export class RunningCluster implements Cluster {
     topics: readonly WantedTopic[] = [],
   ): Promise<string[]> {
     if (sources.length + topics.length === 0) return [];
-    const { loadHeapMeter, Seeder, topicsSeed } = await import("./seed/index.ts");
+    const { loadHeapMeter, markQueues, Seeder, topicsSeed } = await import("./seed/index.ts");
     const heapLeftBytes = await loadHeapMeter();
     const seeds: ParsedSeed[] = [await topicsSeed(this.admin, topics)];
     for (const source of sources) {
       if (typeof source !== "string") seeds.push({ records: source });
       else seeds.push(await (await import("./seed/read-seed.ts")).readSeedFile(source));
     }
-    const add = (): Promise<string[]> => new Seeder(this.admin, options, heapLeftBytes).add(seeds);
+    const add = async (): Promise<string[]> => {
+      const skipped = await new Seeder(this.admin, options, heapLeftBytes).add(seeds);
+      await markQueues(
+        this.admin,
+        topics.filter(({ name }) => skipped.includes(name)),
+      );
+      return skipped;
+    };
     if (options.skipExisting !== true) return add();
     // Take turns, because the topics of a running seed look like those of an interrupted one.
     return this.#seeds.run(add);

@@ -7,7 +7,8 @@ import {
   type TopicDefinition,
 } from "@pulsewire/client";
 import { readerFor } from "@pulsewire/client/codecs";
-import type { TopicName } from "@pulsewire/protocol";
+import { TopicName } from "@pulsewire/protocol";
+import { DELAYED_SUFFIX } from "@pulsewire/protocol/queues";
 import type { AdminContext } from "../admin/admin-context.ts";
 import { parseAnyName } from "../broker/resources/scalable-name.ts";
 import { decodeSchemaVersion, schemaTypeName } from "../broker/schemas/schema-info.ts";
@@ -83,16 +84,39 @@ export async function messagesOf<T>(
     throw new TypeError("schema must be a schema such as stringSchema()");
   }
   if (definition === undefined) await requireKnownTopic(admin, name);
-  const readers = new Readers(admin, name, schema);
   const found: TopicMessage<T>[] = [];
   if (limit === 0) return found;
-  for await (const stored of topicMessages(admin, name)) {
-    const message = topicMessage(stored, await readers.of(stored.schemaVersion));
+  const delayed = await Array.fromAsync(messagesIn(admin, TopicName.parse(name.toString() + DELAYED_SUFFIX), schema));
+  for await (const message of merged(messagesIn(admin, name, schema), delayed)) {
     if (filter !== undefined && !filter(message)) continue;
     found.push(message);
     if (found.length === limit) break;
   }
   return found;
+}
+
+async function* messagesIn<T>(
+  admin: AdminContext,
+  topic: TopicName,
+  schema: Schema<never, T> | undefined,
+): AsyncGenerator<TopicMessage<T>> {
+  const readers = new Readers(admin, topic, schema);
+  for await (const stored of topicMessages(admin, topic))
+    yield topicMessage(stored, await readers.of(stored.schemaVersion));
+}
+
+/** Adds the jobs with a long delay to the other jobs of their queue, each after those of the same millisecond. */
+async function* merged<T>(
+  own: AsyncIterable<TopicMessage<T>>,
+  delayed: readonly TopicMessage<T>[],
+): AsyncGenerator<TopicMessage<T>> {
+  let next = 0;
+  for await (const message of own) {
+    while ((delayed[next]?.publishTime ?? Number.POSITIVE_INFINITY) < message.publishTime)
+      yield delayed[next++] as TopicMessage<T>;
+    yield message;
+  }
+  yield* delayed.slice(next);
 }
 
 function persistentTopic(topic: unknown): TopicName {

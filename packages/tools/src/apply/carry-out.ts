@@ -1,4 +1,5 @@
 import { AdminError, type PulsarAdmin } from "@pulsewire/client/admin";
+import { QUEUE_MARK, QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
 import { adminPath, subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import { type Clock, pause } from "@pulsewire/runtime";
 import { counted } from "@pulsewire/runtime/units";
@@ -13,7 +14,7 @@ import { shortReason } from "../target/remedies.ts";
 import { shownTopic } from "../terminal/shown-topic.ts";
 import { answerIn } from "./answer.ts";
 import { ownPolicy } from "./cluster-view.ts";
-import { withMark } from "./marks.ts";
+import { type Properties, withMark } from "./marks.ts";
 import { byTopic, ENABLE_POLICIES, isMarking, type PlannedCluster, type Step, type TopicStep } from "./steps.ts";
 
 /** Time limit of a request for all partitions of a topic, in ms. */
@@ -94,7 +95,9 @@ async function take(step: Step, cluster: PlannedCluster): Promise<void> {
     case "create-subscription":
       return createSubscription(cluster, step);
     case "mark-subscription":
-      return markSubscription(admin, step);
+      return changeProperties(admin, step.partitions, step.subscription.name, (own) => withMark(own, step.mark));
+    case "mark-queue":
+      return changeProperties(admin, step.partitions, QUEUE_SUBSCRIPTION, (own) => ({ ...own, [QUEUE_MARK]: "true" }));
   }
 }
 
@@ -137,14 +140,16 @@ async function requireAtStart(
 }
 
 /** Pulsar replaces all properties, so this reads them first. */
-async function markSubscription(
+async function changeProperties(
   admin: PulsarAdmin,
-  { partitions, subscription: { name }, mark }: TopicStep & { readonly action: "mark-subscription" },
+  partitions: readonly string[],
+  name: string,
+  change: (properties: Properties) => Properties,
 ): Promise<void> {
   await each(partitions, async (part) => {
     const own = subscriptionsIn(await admin.topics.stats(part)).get(name);
     if (own === undefined) return;
-    const body = withMark(settablePropertiesOf(own), mark);
+    const body = change(settablePropertiesOf(own));
     await admin.request("PUT", `${subscriptionAdminPath(part, name)}/properties`, { body });
   });
 }

@@ -13,7 +13,7 @@ const OWNER = "pulsewire.owner";
 /** Only set if the retry topic lacks the default name. */
 const RETRY_TOPIC = "pulsewire.retryTopic";
 
-type Properties = Readonly<Record<string, string>>;
+export type Properties = Readonly<Record<string, string>>;
 
 /** Returns the mark of the last module that declares a subscription. The client's own subscriptions have none. */
 export function markOf({ wanted }: Planning, topic: WantedTopic, subscription: string): Mark | undefined {

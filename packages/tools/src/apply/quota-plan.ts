@@ -20,7 +20,7 @@ export async function quotaWarnings(
   if (evicting) {
     messages.push(
       `The queue has a backlog quota of ${evicting} with ${EVICTING}, which deletes its oldest waiting and delayed jobs. ` +
-        "Give the queue, its retry topic and its dead-letter topic a quota with producer_exception.",
+        "Give the queue, its topic of long delays, its retry topic and its dead-letter topic a quota with producer_exception.",
     );
   }
   const blocking = (await addsDeduplication(planning, topic, steps)) && (await limitsOf(planning, topic, false));

@@ -97,9 +97,9 @@ export class SchemaPlan {
     return { warning: { ...outcome.conflict, message } };
   }
 
-  /** Resolves with the schema that the first source of a topic's letters has after the plan. */
-  async #inherited({ letters }: WantedTopic, seen: Set<string>): Promise<Definition | undefined> {
-    for (const name of letters?.sources ?? []) {
+  /** Resolves with the schema that a topic's queue, or the first source of its letters, has after the plan. */
+  async #inherited({ letters, queue }: WantedTopic, seen: Set<string>): Promise<Definition | undefined> {
+    for (const name of queue === undefined ? (letters?.sources ?? []) : [queue]) {
       if (seen.has(name)) continue;
       const source = this.#topics.get(name) as WantedTopic;
       const schema =

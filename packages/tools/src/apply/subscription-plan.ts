@@ -1,8 +1,11 @@
 /** Plans the subscriptions of a topic. */
+import { QUEUE_MARK } from "@pulsewire/protocol/queues";
+import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import type { WantedSubscription, WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
 import { deletionLoss } from "@pulsewire/workbench/topics/loss";
 import { subscriptionsIn } from "@pulsewire/workbench/topics/subscriptions";
 import { partitionNames } from "@pulsewire/workbench/topics/topic-name";
+import { answerIn } from "./answer.ts";
 import { hasMark, markOf } from "./marks.ts";
 import type { Planning } from "./planning.ts";
 import type { Risky, TopicStep } from "./steps.ts";
@@ -29,12 +32,31 @@ export async function subscriptionSteps(planning: Planning, wanted: WantedTopic)
       const risk = await riskOf(planning, topic, subscription, lacking);
       creations.push({ topic, action: "create-subscription", subscription, ...(mark && { mark }), ...some, ...risk });
     }
+    if (QUEUE_MARK in subscription.properties) {
+      const partitions = [...having].flatMap(([name, own]) =>
+        own.subscriptionProperties?.[QUEUE_MARK] === "true" ? [] : name,
+      );
+      if (partitions[0] !== undefined && (await storesProperties(planning, partitions[0], subscription.name))) {
+        creations.push({ topic, action: "mark-queue", partitions });
+      }
+    }
     const partitions = [...having].flatMap(([name, own]) => (mark === undefined || hasMark(own, mark) ? [] : name));
     if (mark !== undefined && partitions.length > 0) {
       markings.push({ topic, action: "mark-subscription", subscription, mark, partitions });
     }
   }
   return [...creations, ...markings];
+}
+
+/** Pulsar 2.10 lacks the routes for the properties of a subscription, so a missing mark would be a difference forever. */
+async function storesProperties({ admin }: Planning, topic: string, subscription: string): Promise<boolean> {
+  try {
+    await admin.request("GET", `${subscriptionAdminPath(topic, subscription)}/properties`);
+    return true;
+  } catch (error) {
+    if ([404, 405].includes(answerIn(error).status ?? 0)) return false;
+    throw error;
+  }
 }
 
 /** A subscription that starts with stored messages repeats their work, and its backlog can exceed a quota. */

@@ -20,6 +20,9 @@ export const TURNED_OFF: Required<Pick<TopicSetupPolicies, DeletingPolicy>> = {
 export type DeletingPolicy = "messageTTL" | "subscriptionExpirationTime" | "inactiveTopicPolicies";
 export const DELETING_POLICIES = Object.keys(TURNED_OFF) as readonly DeletingPolicy[];
 
+/** The policies that the topic of long delays takes over if its queue has a value of its own that no `setup` declares. */
+export const FOLLOWED_POLICIES = ["retention", "messageTTL", "deduplicationEnabled"] as const;
+
 export type Protection = "turn-off" | "warn" | "leave";
 
 const PROTECTIONS: Readonly<Record<DeletingPolicy, Readonly<Record<Content, Protection>>>> = {
@@ -29,13 +32,21 @@ const PROTECTIONS: Readonly<Record<DeletingPolicy, Readonly<Record<Content, Prot
   inactiveTopicPolicies: { jobs: "turn-off", letters: "turn-off", marks: "turn-off", messages: "turn-off" },
 };
 
+interface ProtectedTopic {
+  readonly content: Content | undefined;
+  readonly policies: TopicSetupPolicies;
+  readonly queue: string | undefined;
+}
+
 /** Returns what to do if a topic inherits a value of a policy that `deletesData`. */
 export function protectionOf(
-  { content, policies }: { readonly content: Content | undefined; readonly policies: TopicSetupPolicies },
+  { content, policies, queue }: ProtectedTopic,
   policy: DeletingPolicy,
   isNew: boolean,
 ): Protection {
   if (content === undefined || policy in policies) return "leave";
+  // The topic of long delays has the TTL of its queue, whatever that is.
+  if (policy === "messageTTL" && queue !== undefined) return "leave";
   // A TTL that has reached an existing queue can be a legal duty.
   if (policy === "messageTTL" && content === "jobs" && !isNew) return "warn";
   return PROTECTIONS[policy][content];

@@ -345,10 +345,13 @@ test("sets up a queue, and leaves its workers to the package that defines it", a
   for (const name of ["jobs", "mails"])
     expect(await admin.topics.getPolicy(`${name}-workers-STARTS`, "compactionThreshold")).toBe(100_000);
   await admin.subscriptions.delete("jobs", "workers");
-  const { steps } = JSON.parse((await apply(audit, ["--dry-run", "--json"])).stdout);
+  // The owner has an earlier release, which lacks this topic.
+  await admin.topics.delete("jobs-workers-DELAYED", { force: true });
+  const { steps, conflicts, warnings } = JSON.parse((await apply(audit, ["--dry-run", "--json"])).stdout);
   expect(steps.map(({ action, subscription }) => [action, subscription?.name])).toEqual([
     ["create-subscription", "audit"],
   ]);
+  expect([conflicts, warnings]).toEqual([[], []]);
 });
 
 test("turns on deduplication after a creation whose answer was lost, or says what to declare", async ({

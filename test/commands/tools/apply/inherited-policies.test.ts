@@ -25,7 +25,7 @@ const plain = (policies = {}) =>
   defineSubscription({ topic: defineTopic("orders", { setup: { policies } }), subscription: "billing" });
 const short = (topic) => topic.split("/").at(-1).replace("jobs-workers-", "");
 const all = (topic) => [IDLE, "messageTTL", EXPIRY].map((policy) => `${topic} ${policy}`);
-const OF_NEW_TOPICS = [...["jobs", "RETRY", "DLQ"].flatMap(all), `STARTS ${IDLE}`, `orders ${IDLE}`].sort();
+const OF_NEW_TOPICS = [...["jobs", "DELAYED", "RETRY", "DLQ"].flatMap(all), `STARTS ${IDLE}`, `orders ${IDLE}`].sort();
 
 function test(name, settings, body) {
   it(name, () =>
@@ -119,10 +119,13 @@ describe("a role that cannot read the brokers' settings", () => {
 const OLD = { pulsarVersion: "3.0", subscriptionExpirationTimeMinutes: 90 };
 
 test("warns of an expiry that single topics cannot have, and accepts only its inherited value", OLD, async (w) => {
-  const warned = ["DLQ", "RETRY", "jobs"].map((topic) => `${topic} ${EXPIRY}`);
+  const warned = ["DELAYED", "DLQ", "RETRY", "jobs"].map((topic) => `${topic} ${EXPIRY}`);
   expect(await w.apply([queue()])).toMatchObject({ code: 0, warned });
-  expect(await w.apply([queue({ [EXPIRY]: 90 })])).toMatchObject({ code: 0, warned: warned.slice(0, 2) });
-  expect(await w.apply([queue({ [EXPIRY]: 0 })])).toMatchObject({ code: 1, conflicts: ["no-topic-policies"] });
+  expect(await w.apply([queue({ [EXPIRY]: 90 })])).toMatchObject({ code: 0, warned: warned.slice(1, 3) });
+  expect(await w.apply([queue({ [EXPIRY]: 0 })])).toMatchObject({
+    code: 1,
+    conflicts: ["no-topic-policies", "no-topic-policies"],
+  });
 });
 
 describe("the option topics", () => {

@@ -9,6 +9,8 @@ const quota = (policy, limitSize = 2_000_000, limitTime = -1) => ({ limitSize, l
 const queue = (name, deduplicationEnabled = undefined) =>
   defineQueue(name, { setup: { policies: { deduplicationEnabled } } });
 
+const withDelays = (...queues) => [...queues, ...queues.map((name) => `${name}-workers-DELAYED`)];
+
 async function warned({ command }, module, flags = [], user = {}, subject = "pulsar.dedup") {
   const { stdout } = await command(["apply", host("shop", module), "--json", ...flags], user);
   const own = JSON.parse(stdout).warnings.filter(
@@ -18,8 +20,8 @@ async function warned({ command }, module, flags = [], user = {}, subject = "pul
 }
 
 it.each([
-  [quota("producer_exception"), "destination_storage", ["a", "b"]],
-  [quota("producer_request_hold", -1, 60), "message_age", ["a", "b"]],
+  [quota("producer_exception"), "destination_storage", withDelays("a", "b")],
+  [quota("producer_request_hold", -1, 60), "message_age", withDelays("a", "b")],
   [quota("consumer_backlog_eviction"), "destination_storage", []],
   [quota("producer_exception", -1), "destination_storage", []],
 ])("under %j of the type %s, warns once of the deduplication of %j", (limit, type, expected) =>
@@ -38,9 +40,11 @@ it.each([
     await world.admin.namespaces.setBacklogQuota(NS, limit, type);
     const module = [queue("a"), queue("b"), defineTopic("plain", { setup: { policies: { compactionThreshold: 1 } } })];
     const evicted = () => warned(world, module, [], {}, "deletes its oldest");
-    expect(await evicted()).toEqual(["a", "b"]);
-    await world.admin.topics.setBacklogQuota("a", { ...limit, policy: "producer_exception" }, type);
-    expect(await evicted()).toEqual(["b"]);
+    expect(await evicted()).toEqual(withDelays("a", "b"));
+    for (const topic of withDelays("a")) {
+      await world.admin.topics.setBacklogQuota(topic, { ...limit, policy: "producer_exception" }, type);
+    }
+    expect(await evicted()).toEqual(withDelays("b"));
   }),
 );
 
@@ -55,8 +59,8 @@ it("warns of the brokers' quota, also a role that sees it only on the new topic"
   inWorld({ backlogQuotaDefaultLimitBytes: 2_000_000 }, async (world) => {
     const intercept = ({ url }, pass) =>
       url.includes("/brokers/") ? Response.json({ reason: "no super user" }, { status: 403 }) : pass();
-    expect(await warned(world, [queue("a")], ["--dry-run"])).toEqual(["a"]);
-    expect(await warned(world, [queue("a")], [], { intercept })).toEqual(["a"]);
+    expect(await warned(world, [queue("a")], ["--dry-run"])).toEqual(withDelays("a"));
+    expect(await warned(world, [queue("a")], [], { intercept })).toEqual(withDelays("a"));
   }));
 
 it.each([
@@ -66,8 +70,7 @@ it.each([
 ])("names the brokers' quota of %j as %s before the topic exists", (settings, limits) =>
   inWorld(settings, async ({ command }) => {
     const { stdout } = await command(["apply", host("shop", [queue("a")]), "--json", "--dry-run"]);
-    expect(JSON.parse(stdout).warnings).toMatchObject([
-      { cause: "quota", message: expect.stringContaining(`quota of ${limits} that`) },
-    ]);
+    const warning = { cause: "quota", message: expect.stringContaining(`quota of ${limits} that`) };
+    expect(JSON.parse(stdout).warnings).toMatchObject([warning, warning]);
   }),
 );

@@ -2,4 +2,4 @@
 export { exportTopic, seedMessage } from "./export-topics.ts";
 export { loadHeapMeter } from "./seed-heap.ts";
 export { Seeder } from "./seeder.ts";
-export { topicsSeed } from "./topics-seed.ts";
+export { markQueues, topicsSeed } from "./topics-seed.ts";
