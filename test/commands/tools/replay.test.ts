@@ -1,4 +1,5 @@
 // What the command says, and its rare cases. `test/oracles/repairs.test.ts` checks what it repeats in generated clusters.
+import { defineQueue } from "@pulsewire/client";
 import { pause } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { inWorld } from "../../oracles/world.ts";
@@ -198,4 +199,32 @@ test("waits for a rate limit of the admin API, and moves each partition once", a
   expect([run.code, run.text.includes("Warning"), await backlogsOf(s)]).toEqual([0, false, [2, 1]]);
   const refusing = () => new Response("", { status: 429 });
   expect(await s.command(["topics", "orders"], { intercept: refusing })).toMatchObject(said(1, "429"));
+});
+
+test("repeats the long delays of a queue too, unless that would drop a waiting one", async (s) => {
+  const [jobs, delayed] = [defineQueue("jobs"), "jobs-workers-DELAYED"];
+  const both = [jobs.name, delayed];
+  const sendAt = async (minute, deliverAfterMs) => {
+    await using past = s.clientAt(Date.parse(s.at(minute)));
+    await past.send(jobs, "job", { deliverAfterMs });
+  };
+  const replay = (since) => s.command(["replay", "jobs", "-s", "workers", "--since", since, "--yes"]);
+  const backlogs = () =>
+    Promise.all(both.map(async (name) => (await s.admin.topics.stats(name)).subscriptions.workers.msgBacklog));
+  for (const topic of both) await s.admin.subscriptions.create(topic, "workers");
+  await sendAt(1, MINUTE_MS);
+  await s.admin.subscriptions.skipAll(delayed, "workers");
+  expect(await replay("earliest")).toMatchObject(said(0, /^This repeats 1 entry .*jobs-workers-DELAYED/));
+  expect(await backlogs()).toEqual([0, 1]);
+
+  await sendAt(5, 0);
+  await sendAt(6, 0);
+  await sendAt(7, MINUTE_MS);
+  await s.admin.subscriptions.skipAll("jobs", "workers");
+  expect(await replay(s.at(4))).toMatchObject(said(0, `do not repeat.*replay ${delayed} .*--since ${s.at(1)}`));
+  expect(await backlogs()).toEqual([2, 2]);
+
+  for (const topic of both) await s.admin.subscriptions.skipAll(topic, "workers");
+  expect(await replay(s.at(4))).toMatchObject(said(0, "get 3 entries again"));
+  expect(await backlogs()).toEqual([2, 1]);
 });

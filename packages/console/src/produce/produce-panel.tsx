@@ -3,10 +3,10 @@ import { type AddressedMessage, ownPropertiesOf } from "@pulsewire/workbench/let
 import { withNamedSchema } from "@pulsewire/workbench/letters/letter-schemas";
 import { groupOf } from "@pulsewire/workbench/letters/open-letters";
 import { returnLetter } from "@pulsewire/workbench/letters/return-letters";
-import { copyOf, sendAll } from "@pulsewire/workbench/messages/outgoing";
+import { copyOf, sendOne } from "@pulsewire/workbench/messages/outgoing";
 import { readMessage } from "@pulsewire/workbench/messages/read-message";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
-import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useState } from "react";
 import { pageClock } from "../cluster/access/page-clock.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
@@ -58,10 +58,15 @@ interface FormsProps {
 
 function Forms({ topic, versions, copy, note }: FormsProps & Pick<MessageFormProps, "note">): ReactNode {
   const send: Send = async (cluster, changes) => {
-    const [id = ""] = await sendAll(cluster, topic, [{ data: null, ...(copy && copyOf(copy)), ...changes }]);
+    const sent = await sendOne(cluster, topic, { data: null, ...(copy && copyOf(copy)), ...changes });
+    const id = String(sent);
+    // A job with a long delay is in another topic than its queue.
+    const place = (sent.jobId !== undefined && parseTopic(sent.topic ?? "")) || topic;
     return (
       <>
-        Stored as <ViewLink view={topicView(topic, "messages", { message: id })}>message {id}</ViewLink>
+        Stored as <ViewLink view={topicView(place, "messages", { message: id })}>message {id}</ViewLink>
+        {place.name !== topic.name && ` of ${place.localName}`}
+        {sent.jobId !== undefined && `, with the job id ${sent.jobId}`}
       </>
     );
   };

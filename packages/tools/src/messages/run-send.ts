@@ -86,8 +86,9 @@ export async function runSend(
     }
     const { confirmed, lastId } = sender;
     const isInterrupted = interruption.isReceived;
-    if (isJson)
-      console.log(printable(JSON.stringify({ topic: topic.name, sent: confirmed, lastId: lastId?.toString() })));
+    const ids = { lastId: lastId?.toString(), lastJobId: lastId?.jobId };
+    const shownId = ids.lastJobId === undefined ? `the id ${lastId}` : `the job id ${ids.lastJobId}`;
+    if (isJson) console.log(printable(JSON.stringify({ topic: topic.name, sent: confirmed, ...ids })));
     if (failed !== undefined)
       return failure(
         `${reasonOf(cluster, failed, input, isJson)}. ${sent()}${failed === sender.failure ? "" : " before it"}.`,
@@ -96,7 +97,7 @@ export async function runSend(
     if (isInterrupted) console.error(`Interrupted. ${sent()}.`);
     else if (!isJson)
       notify(
-        `Sent ${counted(confirmed, "message")} to ${name}${context}${confirmed === 1 ? `, with the id ${lastId}` : ""}.`,
+        `Sent ${counted(confirmed, "message")} to ${name}${context}${confirmed === 1 ? `, with ${shownId}` : ""}.`,
       );
     return isInterrupted ? INTERRUPTED : 0;
   }).finally(() => input.close());

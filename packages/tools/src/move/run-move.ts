@@ -14,6 +14,7 @@
 
 import { PulsarError } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
+import { STARTS_SUFFIX } from "@pulsewire/protocol/queues";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { escapeControls, type Random, randomUuid } from "@pulsewire/runtime";
 import { each } from "@pulsewire/workbench/admin/requests";
@@ -63,6 +64,8 @@ async function move(options: MoveOptions, sides: Sides, runtime: ServerRuntime):
   await copy(sides, changes, copying, options);
   // The user has to know this before the switch, which cannot be cancelled.
   report.say(TRANSACTIONS_STAY);
+  const queues = namespaces.flatMap(queuesIn);
+  if (queues.length > 0) report.say(`${JOB_IDS_STAY} This concerns ${queues.join(", ")}.`);
   if (changes.isDryRun) return planned(sides, changes, options.switch ? namespaces : []);
   report.wait();
   const blocked = stopAtFindings(sides, changes, options, "The clients have not moved");
@@ -198,6 +201,15 @@ function done({ targetUrl, report }: Sides, changes?: Changes): number {
 
 const TRANSACTIONS_STAY =
   "Services that use transactions do not follow the switch: their transactions fail until you restart them with the new URL.";
+
+const JOB_IDS_STAY =
+  "The jobs of a queue move, but a stored job id can find nothing in the other cluster. To retry or remove a job there, look it up with QueueAdmin's jobs.";
+
+/** Returns the names of the queues in a namespace, which have the records of their workers beside them. */
+function queuesIn({ topics }: MovedNamespace): string[] {
+  const names = new Set(topics.map(({ name }) => name));
+  return [...names].filter((name) => names.has(name + STARTS_SUFFIX)).sort();
+}
 
 const PROBE = `${MOVE_NAME}-probe`;
 

@@ -1,12 +1,19 @@
 import { AdminError, type BacklogQuotas, type PulsarAdmin } from "@pulsewire/client/admin";
+import { DELAYED_SUFFIX, QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
 import { nearestName, type ServerRuntime } from "@pulsewire/runtime";
 import { counted, formatDuration } from "@pulsewire/runtime/units";
-import { each } from "@pulsewire/workbench/admin/requests";
+import { each, isDenied } from "@pulsewire/workbench/admin/requests";
 import { seekToEntry } from "@pulsewire/workbench/subscriptions/seek";
 import { doubtsIn, ENTRIES_PER_SIDE } from "@pulsewire/workbench/subscriptions/time-search";
 import { transactionWarnings } from "@pulsewire/workbench/subscriptions/transaction-limits";
 import { parseOptionTime } from "@pulsewire/workbench/times";
-import { isScalable, readTopic, subscriptionsOf, sumOf } from "@pulsewire/workbench/topics/contents";
+import {
+  isScalable,
+  readTopic,
+  subscriptionsOf,
+  sumOf,
+  type TopicContents,
+} from "@pulsewire/workbench/topics/contents";
 import { publishTimes } from "@pulsewire/workbench/topics/entry-reads";
 import { entriesOf } from "@pulsewire/workbench/topics/positions";
 import { wholeName } from "@pulsewire/workbench/topics/topic-name";
@@ -48,12 +55,20 @@ interface Replay {
 
 /** Seeks that drop nothing. */
 interface Plan {
+  readonly replay: Replay;
   readonly places: readonly Place[];
   readonly seeks: readonly Seek[];
   /** The sentences that say why the search by time can be wrong. */
   readonly doubts: readonly string[];
   /** The number of consumers on the partition that has the most. */
   readonly consumers: number;
+}
+
+/** Says that a seek would drop waiting messages. */
+interface Obstacle {
+  readonly problem: string;
+  /** The sentence with the command that drops nothing. */
+  readonly remedy: string;
 }
 
 /** Runs `pulsewire replay`. Returns the exit code. */
@@ -63,16 +78,24 @@ export function runReplay(name: string, options: ReplayOptions, runtime: ServerR
   return withCluster(options, process.env, runtime, async (cluster) => {
     const { admin, target } = cluster;
     const searcher = { admin, times: publishTimes(admin) };
-    const shown = await planOf(cluster, searcher, replay);
-    if (shown.seeks.length === 0) return reportNothing(replay, shown, nowMs);
-    const effect = await effectText(searcher, replay, shown, `${target.adminUrl?.value}`, nowMs);
-    const unload = printedCommand(target, "admin topics unload", [shownTopic(replay.topic)]);
-    const limits = await transactionWarnings(admin, replay.subscription, shown.seeks, unload);
+    const own = await planOf(cluster, searcher, replay);
+    const delayed = await delayedPlanOf(cluster, searcher, replay);
+    if (typeof delayed === "string") warn([delayed]);
+    const found = typeof delayed === "object" ? [own, delayed] : [own];
+    const shown = found.filter(({ seeks }) => seeks.length > 0);
+    if (shown.length === 0) return reportNothing(replay, found, nowMs);
+    const effects = await each(shown, (plan) => effectText(searcher, plan, `${target.adminUrl?.value}`, nowMs));
+    const effect = [...new Set(effects.flat())].join(" ");
+    const limits = await each(shown, ({ replay: { topic }, seeks }) => {
+      const unload = printedCommand(target, "admin topics unload", [shownTopic(topic)]);
+      return transactionWarnings(admin, replay.subscription, seeks, unload);
+    });
     if (options.yes) console.log(printable(effect));
-    warn([...shown.doubts, ...limits]);
+    warn([...found.flatMap(({ doubts }) => doubts), ...limits.flat()]);
     await confirm(effect, options);
     // Consumers have continued while the question was open.
-    const { seeks } = options.yes ? shown : await planOf(cluster, searcher, replay);
+    const plans = options.yes ? shown : await each(shown, (plan) => planOf(cluster, searcher, plan.replay));
+    const seeks = plans.flatMap((plan) => plan.seeks);
     await carryOut(cluster, replay, seeks);
     const again = entries(sumOf(seeks, ({ again }) => again));
     console.log(printable(`Moved ${replay.subscription} back. Its consumers get ${again} again.`));
@@ -94,47 +117,81 @@ function timeOf({ since }: ReplayOptions, nowMs: number): number {
 }
 
 /** Rejects with a `UsageError` if the topic or the subscription is missing, or if a seek would drop a message. */
-async function planOf(
-  cluster: OpenCluster,
-  searcher: Searcher,
-  { topic, subscription, sinceMs }: Replay,
-): Promise<Plan> {
+async function planOf(cluster: OpenCluster, searcher: Searcher, replay: Replay): Promise<Plan> {
+  const { topic, subscription } = replay;
   const { admin, target } = cluster;
   const { partitions } = await findTopic(cluster, topic);
   const contents = await readTopic(admin, topic, { partitions, withTimes: true });
   if (contents === undefined) throw new UsageError(`The topic ${topic} does not exist`);
   const subscriptions = subscriptionsOf(contents);
-  const own = subscriptions.get(subscription);
-  if (own === undefined) {
+  if (!subscriptions.has(subscription)) {
     const nearest = nearestName(subscription, [...subscriptions.keys()]);
     const list = `\`${printedCommand(target, "topics", [shownTopic(topic)])}\` lists its subscriptions`;
     const advice = nearest === undefined ? list : `Did you mean ${nearest}?`;
     throw new UsageError(`${topic} has no subscription ${subscription}. ${advice}`);
   }
+  const plan = await seeksIn(cluster, searcher, replay, contents);
+  if ("problem" in plan) throw new UsageError(`Nothing was changed, because ${plan.problem}. ${plan.remedy}`);
+  return plan;
+}
+
+/**
+ * Resolves with the plan for a queue's jobs with a long delay, with a warning if they cannot repeat, or with `undefined`
+ * for other topics. Reminders usually wait there, and must not prevent the replay of the other jobs.
+ */
+async function delayedPlanOf(
+  cluster: OpenCluster,
+  searcher: Searcher,
+  ofQueue: Replay,
+): Promise<Plan | string | undefined> {
+  if (ofQueue.subscription !== QUEUE_SUBSCRIPTION) return undefined;
+  const replay = { ...ofQueue, topic: ofQueue.topic + DELAYED_SUFFIX };
+  try {
+    const contents = await readTopic(cluster.admin, replay.topic, { withTimes: true });
+    if (contents === undefined || !subscriptionsOf(contents).has(replay.subscription)) return undefined;
+    const plan = await seeksIn(cluster, searcher, replay, contents);
+    return "problem" in plan
+      ? `The jobs with a long delay do not repeat, because ${plan.problem}. ${plan.remedy}`
+      : plan;
+  } catch (error) {
+    if (!isDenied(error)) throw error;
+    return `If the topic is a queue, its jobs with a long delay do not repeat, because the role may not consume ${replay.topic}.`;
+  }
+}
+
+async function seeksIn(
+  { admin, target }: OpenCluster,
+  searcher: Searcher,
+  replay: Replay,
+  contents: TopicContents,
+): Promise<Plan | Obstacle> {
+  const { topic, subscription, sinceMs } = replay;
+  const own = subscriptionsOf(contents).get(subscription) ?? [];
   const places = await placesOf(admin, contents, subscription);
   const searches = await searchAll(searcher, places, sinceMs);
   const seeks = movingOf(searches);
   const dropping = droppingOf(seeks);
   const consumers = Math.max(0, ...own.map(({ consumers }) => consumers.length));
-  if (dropping.length === 0) return { places, seeks, doubts: doubtsIn(searches), consumers };
+  if (dropping.length === 0) return { replay, places, seeks, doubts: doubtsIn(searches), consumers };
   const since = timeText(await safeTime(searcher, places, dropping));
   const command = printedCommand(target, "replay", [shownTopic(topic)], { subscription, since });
   const waiting = entries(sumOf(dropping, ({ skipped }) => skipped));
-  throw new UsageError(
-    `Nothing was changed, because the replay would drop ${waiting} from before ${timeText(sinceMs)} that ${subscription} has not acknowledged. To keep what waits, start at the oldest waiting message: \`${command}\``,
-  );
+  return {
+    problem: `the replay would drop ${waiting} from before ${timeText(sinceMs)} that ${subscription} has not acknowledged`,
+    remedy: `To keep what waits, start at the oldest waiting message: \`${command}\``,
+  };
 }
 
 /** Fails if the time is in the future, or if the topic is empty. */
-function reportNothing({ topic, sinceMs }: Replay, { places, doubts }: Plan, nowMs: number): 0 {
+function reportNothing({ topic, sinceMs }: Replay, plans: readonly Plan[], nowMs: number): 0 {
   if (sinceMs > nowMs) throw new UsageError(`Nothing to replay: ${timeText(sinceMs)} is in the future`);
-  if (places.every(({ sizes }) => entriesOf(sizes) === 0)) {
+  if (plans.flatMap(({ places }) => places).every(({ sizes }) => entriesOf(sizes) === 0)) {
     throw new UsageError(`Nothing to replay: ${topic} stores no messages. ${RETENTION}`);
   }
   const result = `Nothing was replayed, because the search found no message since ${timeText(sinceMs)} in ${topic}.`;
   const limit = `It checks the last ${ENTRIES_PER_SIDE} entries of each partition, and relies on rising publish times before them.`;
   console.log(printable(`${result} ${limit} --since earliest repeats all stored messages.`));
-  warn(doubts);
+  warn(plans.flatMap(({ doubts }) => doubts));
   return 0;
 }
 
@@ -144,7 +201,9 @@ function warn(warnings: readonly string[]): void {
 
 const RETENTION = "Only a retention policy keeps messages that all subscriptions have acknowledged.";
 
-async function effectText(searcher: Searcher, replay: Replay, plan: Plan, url: string, nowMs: number): Promise<string> {
+/** Resolves with the sentences that say what the seeks of a plan do. */
+async function effectText(searcher: Searcher, plan: Plan, url: string, nowMs: number): Promise<string[]> {
+  const { replay } = plan;
   const { topic, subscription, sinceMs } = replay;
   const again = entries(sumOf(plan.seeks, ({ again }) => again));
   const kept = sumOf(plan.seeks, ({ kept }) => kept);
@@ -159,9 +218,7 @@ async function effectText(searcher: Searcher, replay: Replay, plan: Plan, url: s
     plan.consumers > 0 && "The subscription's consumers are disconnected for a moment.",
     plan.consumers > 1 &&
       "It has several workers, so stop them first. Otherwise, a call that is still running can overwrite what another worker replays.",
-  ]
-    .filter(Boolean)
-    .join(" ");
+  ].filter((sentence) => typeof sentence === "string");
 }
 
 /** Says where the stored messages do not reach back to the time. Each partition deletes its messages on its own. */

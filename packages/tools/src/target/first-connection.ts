@@ -1,4 +1,5 @@
 import type { Logger, PulsarClientOptions } from "@pulsewire/client";
+import { DELAYED_SUFFIX } from "@pulsewire/protocol/queues";
 import { type Network, NetworkError, type ServerRuntime } from "@pulsewire/runtime";
 import { line, noAnswer } from "./remedies.ts";
 import type { Target } from "./target.ts";
@@ -51,7 +52,11 @@ export function watchFirstConnection(
   };
   const ignore = (): void => undefined;
   const logger: Logger = {
-    ...{ debug: ignore, info: ignore, warn: ignore },
+    ...{ debug: ignore, info: ignore },
+    warn(message) {
+      // The send succeeds, so nothing else tells the user.
+      if (message.includes(DELAYED_SUFFIX)) console.error(line(target, message));
+    },
     error(message) {
       const cause = NO_FIRST_ANSWER.exec(message)?.[1];
       if (cause !== undefined) giveUp(noAnswer(target, target.url, cause));

@@ -1,10 +1,10 @@
-import type { ProducerOptions } from "@pulsewire/client";
+import type { MessageId, ProducerOptions } from "@pulsewire/client";
 import type { StoredSchema } from "@pulsewire/client/admin";
 import { copyOf, type OutgoingMessage, producerMessageOf } from "@pulsewire/client/inspection/outgoing";
 import { type AvroType, indentedJson, parseAvro, parseWrittenJson } from "@pulsewire/schemas";
 import type { Cluster } from "../cluster.ts";
 import { CONSOLE_SUBSCRIPTION } from "../topics/own-subscriptions.ts";
-import { holdsJobs } from "../topics/queues.ts";
+import { holdsJobs, topicToWrite } from "../topics/queues.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
 import { schemaInfoOf } from "./line-schema.ts";
 import { loadProtobuf, protobufFormat } from "./protobuf-format.ts";
@@ -40,9 +40,15 @@ export async function sendAll(
     let end = start + 1;
     while (end < messages.length && messages[end]?.schema === schema) end++;
     const alike = messages.slice(start, end);
-    for (const id of await sendWith(cluster, topic, schema, alike, onSent, jobCompression)) ids.push(id);
+    for (const id of await sendWith(cluster, topic, schema, alike, onSent, jobCompression)) ids.push(String(id));
   }
   return ids;
+}
+
+/** Sends one message. Resolves with its id, which has a `jobId` if the topic is a queue. */
+export async function sendOne(cluster: Cluster, topic: TopicRef, message: OutgoingMessage): Promise<MessageId> {
+  const [id] = await sendWith(cluster, topic, message.schema, [message], undefined, "NONE");
+  return id as MessageId;
 }
 
 async function sendWith(
@@ -52,14 +58,13 @@ async function sendWith(
   messages: readonly OutgoingMessage[],
   onSent: ((message: OutgoingMessage) => void) | undefined,
   jobCompression: Compression,
-): Promise<string[]> {
+): Promise<MessageId[]> {
   const { autoProduceSchema, bytesSchema } = await import("@pulsewire/client");
   const { avroFormat } = await import("./avro-format.ts");
   const client = await cluster.client();
-  // Pulsar can stop delivering if workers hold parts of a job.
-  const hasLargeJob = messages.some(mayNeedChunks) && (await holdsJobs(client, topic));
+  const hasJobs = await holdsJobs(client, topic);
   await using producer = await client.createProducer({
-    topic: topic.name,
+    topic: await topicToWrite(topic, hasJobs),
     schema:
       info === undefined
         ? autoProduceSchema(avroFormat, protobufFormat(await loadProtobuf()))
@@ -69,15 +74,16 @@ async function sendWith(
     maxPendingMessages: 1000,
     // A batch with several keys would go to a single Key_Shared consumer.
     batchingEnabled: false,
-    chunkingEnabled: topic.isPersistent && !hasLargeJob,
-    compressionType: hasLargeJob ? jobCompression : "NONE",
+    // Pulsar can stop delivering if workers hold parts of a job.
+    chunkingEnabled: topic.isPersistent && !hasJobs,
+    compressionType: hasJobs && messages.some(mayNeedChunks) ? jobCompression : "NONE",
   });
   const sending = messages.map(async (message) => {
     const { data, ...rest } = producerMessageOf(message);
     // The schema checks a value, but not a payload.
     const id = await producer.send(data === null ? { ...rest, data } : { ...rest, value: data as Uint8Array });
     onSent?.(message);
-    return String(id);
+    return id;
   });
   await Promise.allSettled(sending);
   return await Promise.all(sending);

@@ -1,6 +1,14 @@
-import type { MessageId, Producer, ProducerOptions, PulsarClient, Schema, SchemaInfo } from "@pulsewire/client";
+import type {
+  MessageId,
+  Producer,
+  ProducerOptions,
+  PulsarClient,
+  Schema,
+  SchemaInfo,
+  TopicToWrite,
+} from "@pulsewire/client";
 import type { Cluster } from "../cluster.ts";
-import { holdsJobs } from "../topics/queues.ts";
+import { holdsJobs, topicToWrite } from "../topics/queues.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
 import { mayNeedChunks, type OutgoingMessage, producerMessageOf } from "./outgoing.ts";
 
@@ -31,11 +39,14 @@ export class TopicSender implements AsyncDisposable {
   readonly #client: PulsarClient;
   readonly #routing: Routing;
   readonly #allowsChunks: boolean;
+  readonly #batches: boolean;
   readonly #batching: Producer;
   #chunking: Producer | undefined;
   #current: Producer;
   readonly #schemas = new Map<SchemaInfo, Schema<Uint8Array>>();
-  #sequenceId = 0;
+  #count = 0;
+  /** The place of `lastId` among the sent messages. */
+  #lastOrder = -1;
   #pending = 0;
   #pendingBytes = 0;
   #waiting: { readonly pendingMax: number; resolve(): void } | undefined;
@@ -46,7 +57,7 @@ export class TopicSender implements AsyncDisposable {
     const hasJobs = await holdsJobs(client, topic);
     const { producer, latest } = await openWithLatest(client, {
       ...routing,
-      topic: topic.name,
+      topic: await topicToWrite(topic, hasJobs),
       // One worker would get all jobs of a batch. In doubt, single entries cost only speed.
       batchingEnabled: hasJobs === false,
       // With sequence ids, a batch ends when the key changes. This keeps the order, and suits Key_Shared consumers.
@@ -54,7 +65,10 @@ export class TopicSender implements AsyncDisposable {
       // A pipe delivers only a few hundred lines at a time.
       batchingMaxPublishDelayMs: 10,
     });
-    return new TopicSender(client, topic.name, producer, latest, routing, topic.isPersistent && !hasJobs);
+    return new TopicSender(client, topic.name, producer, latest, routing, {
+      allowsChunks: topic.isPersistent && !hasJobs,
+      batches: hasJobs === false,
+    });
   }
 
   private constructor(
@@ -63,10 +77,11 @@ export class TopicSender implements AsyncDisposable {
     producer: Producer,
     schema: SchemaInfo | undefined,
     routing: Routing,
-    allowsChunks: boolean,
+    { allowsChunks, batches }: { readonly allowsChunks: boolean; readonly batches: boolean },
   ) {
     this.#routing = routing;
     this.#allowsChunks = allowsChunks;
+    this.#batches = batches;
     this.topic = topic;
     this.schema = schema;
     this.#client = client;
@@ -83,7 +98,9 @@ export class TopicSender implements AsyncDisposable {
     const isLarge = mayNeedChunks(message) && this.#allowsChunks;
     if (this.#current !== (isLarge ? this.#chunking : this.#batching)) return this.#switchFor(message, number, isLarge);
     const sent = producerMessageOf(message);
-    sent.sequenceId = this.#sequenceId++;
+    const order = this.#count++;
+    // Only batches need the id, and it would keep a job with a long delay in the topic of its queue.
+    if (this.#batches) sent.sequenceId = order;
     const { schema } = message;
     if (schema !== undefined && schema !== null && schema !== this.schema) sent.schema = this.#schemaOf(schema);
     this.#pending++;
@@ -91,7 +108,9 @@ export class TopicSender implements AsyncDisposable {
     this.#current.send(sent).then(
       (id) => {
         this.confirmed++;
-        this.lastId = id;
+        // The two topics of a queue confirm independently.
+        if (order > this.#lastOrder) this.lastId = id;
+        this.#lastOrder = Math.max(order, this.#lastOrder);
         this.#settle(bytes);
       },
       (error: unknown) => {
@@ -196,7 +215,7 @@ function rawSchema(info: SchemaInfo | undefined): Schema<Uint8Array> {
 /** Opens a producer with the latest schema of its topic. This needs neither the admin API nor the right to consume. */
 async function openWithLatest(
   client: PulsarClient,
-  options: ProducerOptions,
+  options: ProducerOptions<Uint8Array, TopicToWrite<Uint8Array>>,
 ): Promise<{ producer: Producer; latest: SchemaInfo | undefined }> {
   let latest: SchemaInfo | undefined;
   const bind = (registered: SchemaInfo | undefined): Schema<Uint8Array> => {

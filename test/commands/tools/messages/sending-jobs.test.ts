@@ -5,7 +5,7 @@ import { PulsarAdmin } from "@pulsewire/client/admin";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { startTestCluster } from "@pulsewire/server/testing";
 import { fromJsonLines, importLines } from "@pulsewire/workbench/messages/import-lines";
-import { sendAll } from "@pulsewire/workbench/messages/outgoing";
+import { sendAll, sendOne } from "@pulsewire/workbench/messages/outgoing";
 import { SignJWT } from "jose";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
@@ -84,6 +84,49 @@ describe.each([
   );
 });
 
+describe("a long delay", () => {
+  const DELAYED = "shop/eu/jobs-workers-DELAYED";
+
+  it("takes the jobs of the command and of an import to the topic of long delays", async () => {
+    const { t, send, stored } = await start();
+    await send("shop/eu/jobs", ["a", "b"], { delay: "1h" });
+    await send("shop/eu/jobs", ["soon"], { delay: "59s" });
+    await send("shop/eu/events", ["event"], { delay: "1h" });
+    const lines = [{ value: "c", deliverAt: Date.now() + 3_600_000 }, { value: "now" }].map((line) =>
+      JSON.stringify(line),
+    );
+    const file = fromJsonLines(Buffer.from(lines.join("\n")), "jobs.jsonl");
+    await importLines({ admin: t.admin, client: async () => t.client }, topicNamed("shop/eu/jobs"), file);
+    expect(await stored(DELAYED)).toEqual({ texts: ["a", "b", "c"], entries: 3 });
+    expect((await stored("shop/eu/jobs")).entries).toBe(2);
+    expect(await stored("shop/eu/events")).toEqual({ texts: ["event"], entries: 1 });
+  });
+
+  it("stays in the queue's topic with a warning if that topic is missing", async () => {
+    const { t, send, stored, errors } = await start();
+    await t.admin.topics.delete(DELAYED, { force: true });
+    expect(await send("shop/eu/jobs", ["a", "b"], { delay: "1h" })).toBe(0);
+    expect(await stored("shop/eu/jobs")).toEqual({ texts: ["a", "b"], entries: 2 });
+    expect(errors.filter((line) => line.includes("run pulsewire apply"))).toHaveLength(1);
+  });
+
+  it("takes the job of the console's form there too", async () => {
+    const { t } = await start();
+    const cluster = { admin: t.admin, client: async () => t.client };
+    const send = (topic) => sendOne(cluster, topicNamed(topic), { data: Buffer.from("a"), deliverAfterMs: 60_000 });
+    const [job, event] = [await send("shop/eu/jobs"), await send("shop/eu/events")];
+    expect([job.topic, typeof job.jobId, event.jobId]).toEqual([`persistent://${DELAYED}`, "string", undefined]);
+  });
+});
+
+it("prints the id that the worker gets", async () => {
+  const { t, send, errors } = await start();
+  await send("shop/eu/jobs", ["a"]);
+  const { promise, resolve } = Promise.withResolvers();
+  void (await t.client.subscribe(jobs)).run((_, { jobId }) => resolve(jobId));
+  expect(errors).toEqual([`Sent 1 message to shop/eu/jobs, with the job id ${await promise}.`]);
+});
+
 it("rejects a job above the broker's limit, and sends such a message to a topic in chunks", async () => {
   const { send, stored, errors } = await start({ settings: { maxMessageSize: 200_000 } });
   const [large, huge] = ["l".repeat(100_000), "h".repeat(300_000)];
@@ -110,7 +153,7 @@ it("sends no job in chunks from the console's form", async () => {
   expect(await stored("shop/eu/events")).toEqual({ texts, entries: 3 });
 });
 
-it("sends without batches for a role that may only produce to the topic", async () => {
+it("sends without batches for a role that may only produce, and finds a queue by its long delays", async () => {
   const secret = new Uint8Array(32).fill(7);
   const tokenOf = (sub) => new SignJWT({ sub }).setProtectedHeader({ alg: "HS256" }).sign(secret);
   await using secure = await startRunningCluster({
@@ -130,4 +173,11 @@ it("sends without batches for a role that may only produce to the topic", async 
     await runCli("send", "orders", ...TEXTS, "--url", secure.serviceUrl, "--token", await tokenOf("shop")),
   ).toEqual([0, expect.stringMatching(/^Sent 5 messages to orders\.\s*$/)]);
   expect((await owner.topics.stats("orders")).subscriptions.billing.msgBacklog).toBe(5);
+
+  for (const topic of ["mails", "mails-workers-DELAYED"]) {
+    await owner.subscriptions.create(topic, "workers");
+    await owner.topics.grant(topic, "shop", ["produce"]);
+  }
+  await runCli("send", "mails", "a", "--delay", "1h", "--url", secure.serviceUrl, "--token", await tokenOf("shop"));
+  expect((await owner.topics.stats("mails-workers-DELAYED")).subscriptions.workers.msgBacklog).toBe(1);
 });

@@ -38,3 +38,18 @@ it("checks the jobs of a queue, and none of the topics that the queue brings alo
     const { code, stdout } = await command(["schema", "check", host("shop", { jobs }), "--json"]);
     expect([code, JSON.parse(stdout).topics]).toMatchObject([0, [{ topic: "persistent://public/default/jobs" }]]);
   }));
+
+it("uploads the schema of a queue also to its topic of long delays, which it does not list", () =>
+  inWorld({}, async ({ admin, command }) => {
+    const module = (fields) => {
+      const schema = jsonSchema(z.object({ id: z.string(), ...fields }));
+      return host("shop", { jobs: defineQueue("jobs", { schema }), plain: defineTopic("plain", { schema }) });
+    };
+    await admin.topics.create("plain");
+    await command(["apply", module({})]);
+    const { code, text } = await command(["schema", "upload", module({ note: z.string().optional() })]);
+    expect([code, text.includes("DELAYED")]).toEqual([0, false]);
+    expect((await admin.schemas.get("jobs-workers-DELAYED")).data).toContain("note");
+    expect(String(await admin.topics.list("public/default"))).not.toContain("plain-workers");
+    expect((await command(["schema", "list"])).text).not.toContain("DELAYED");
+  }));

@@ -1,3 +1,4 @@
+import { DELAYED_SUFFIX } from "@pulsewire/protocol/queues";
 import { AVRO_NOTATION, about, partsOf, rootNameOf, unfitDefault } from "@pulsewire/workbench/schemas/definition";
 import { isProto } from "@pulsewire/workbench/schemas/json-schemas";
 import { UsageError } from "@pulsewire/workbench/usage-error";
@@ -81,7 +82,22 @@ export async function registerChange(change: Change, options: SchemaOptions): Pr
     const remedy = creationAdvice(registry.target, change.topic);
     console.error(printable(`The topic ${change.topic} does not exist yet. ${remedy}.`));
   }
-  return { topic: change.topic, version: result, isNew: !isKnown, root };
+  return (await registerForDelays(change))
+    ? { topic: change.topic, version: result, isNew: !isKnown, root }
+    : undefined;
+}
+
+/** Gives the schema of a queue also to its topic of long delays. Returns false after it has reported a rejection. */
+async function registerForDelays(change: Change): Promise<boolean> {
+  const { registry, path, definition } = change;
+  const topic = change.topic + DELAYED_SUFFIX;
+  if (!topic.startsWith("persistent:") || !(await registry.hasTopic(topic))) return true;
+  const result = await about(path, () => registry.register(topic, definition));
+  if (typeof result === "number") return true;
+  const report = await reportOf({ ...change, topic, versions: await registry.versions(topic) }, result);
+  const harm = `Jobs with a long delay cannot use the schema until ${topic} accepts it too.`;
+  console.error([...report, harm].map(printable).join("\n"));
+  return false;
 }
 
 /** Returns the version that a schema already is. Producers can use it, even if it is incompatible with the latest. */

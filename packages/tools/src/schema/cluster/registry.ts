@@ -165,6 +165,15 @@ export class Registry {
 
   /** Returns whether the cluster reports that a topic does not exist. */
   async lacksTopic(topic: string): Promise<boolean> {
+    return (await this.#isMissing(topic)) === true;
+  }
+
+  /** Returns whether the cluster reports that a topic exists. */
+  async hasTopic(topic: string): Promise<boolean> {
+    return (await this.#isMissing(topic)) === false;
+  }
+
+  #isMissing(topic: string): Promise<boolean | undefined> {
     const path = topicPath(topic);
     const asking = async (): Promise<boolean> => {
       const answer = await ifExists(this.#get(`${path}/partitions`));
@@ -173,7 +182,7 @@ export class Registry {
       const { partitions } = objectIn<{ partitions: number }>(answer, "partitions");
       return partitions === 0 && (await ifExists(this.#get(`${path}/stats`))) === undefined;
     };
-    return (await optional(asking())) === true;
+    return optional(asking());
   }
 
   /** Returns the subscriptions of a topic, or none if the cluster does not tell them. */

@@ -1,3 +1,4 @@
+import { DELAYED_SUFFIX } from "@pulsewire/protocol/queues";
 import { escapeControls } from "@pulsewire/runtime";
 import { indentedJson, isJsonArray, type Json, jsonText } from "@pulsewire/schemas";
 import { each } from "@pulsewire/workbench/admin/requests";
@@ -51,7 +52,10 @@ type Row = Readonly<Record<string, string | number | null>>;
 async function latestOfTopics(registry: Registry, namespace: string): Promise<Row[]> {
   // No URL can name a topic that is called `.` or `..`.
   const skipped = /\/(__change_events|__transaction_|\.\.?$)/;
-  const topics = (await registry.topics(namespace)).filter((topic) => !skipped.test(topic));
+  // The topic of long delays only repeats the schema of its queue.
+  const topics = (await registry.topics(namespace)).filter(
+    (topic) => !skipped.test(topic) && !topic.endsWith(DELAYED_SUFFIX),
+  );
   const rows = await each(topics, async (topic) => {
     const latest = await registry.find(topic);
     return latest === undefined ? [] : [{ topic, ...rowOf(latest) }];
