@@ -68,3 +68,19 @@ it("sends neither batches nor chunks to the retry topic of a queue", async () =>
   const [code] = await cli("send", RETRY, "a", "bc", "h".repeat(2 * LIMIT));
   expect([code, await stored(RETRY)]).toEqual([1, { entries: 2, sizes: [1, 2] }]);
 });
+
+it("returns the letter of a job with a long delay, which belongs to its queue", async () => {
+  await using t = await startTestCluster({ topics: [jobs], clock: "virtual" });
+  const ids = [];
+  void (await t.createClient({ logger }).subscribe(jobs)).run((_, { jobId }) => {
+    if (ids.push(jobId) === 1) throw new Error("a bug");
+  });
+  const { jobId } = await t.client.send(jobs, "reminder", { deliverAfterMs: 60_000 });
+  await t.time.advance(62_000);
+  const redrive = (topic) =>
+    runCli("dead-letters", topic, "workers", "--redrive", "--yes", "--url", t.serviceUrl, "--admin-url", t.adminUrl);
+  expect(await redrive("jobs-workers-DELAYED")).toEqual([1, expect.stringContaining("Name the topic jobs")]);
+  expect(await redrive("jobs")).toEqual([0, expect.any(String)]);
+  await t.time.advance(2000);
+  expect(ids).toEqual([jobId, jobId]);
+});
