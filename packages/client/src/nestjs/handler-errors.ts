@@ -4,10 +4,11 @@ import { ModulesContainer } from "@nestjs/core";
 import { BaseRpcExceptionFilter } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import { catchError, concatWith, from, mergeMap, type Observable, throwError } from "rxjs";
-import { postponeErrorIn } from "../consuming/engine/queue/postponing.ts";
+import { requestIn } from "../consuming/engine/queue/postponing.ts";
 import { InvalidConfigurationError } from "../errors/errors.ts";
 import { FinalError } from "../errors/final-error.ts";
 import { outageOf } from "../errors/outage.ts";
+import { PostponeError } from "../errors/postpone-error.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import { explained } from "./explained-error.ts";
 import { flattened } from "./flattened.ts";
@@ -88,6 +89,6 @@ function failureAfter(results: Observable<unknown>, error: unknown, call: EventC
 /** Returns whether an error tells the consumer what to do with the event. */
 function isDecisive(thrown: unknown, call: CallContext, withSends = false): boolean {
   const error = explained(thrown);
-  if (call instanceof EventContext && call.isJob && postponeErrorIn(error) !== undefined) return true;
+  if (call instanceof EventContext && call.isJob && requestIn(error) instanceof PostponeError) return true;
   return error instanceof FinalError || outageOf(error, withSends) !== undefined;
 }
