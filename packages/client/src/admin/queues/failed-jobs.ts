@@ -25,12 +25,12 @@ export class FailedJobs {
   async retry(id: ParsedJobId | undefined): Promise<number> {
     const queue = this.#queue;
     const found = id && (await findJob(queue, id, "failed"));
-    if (found?.length === 0) return 0;
+    if ((found ?? (await queue.stretchesOf("failed"))).length === 0) return 0;
     const { retrying, failed } = queue.topics;
     if ((await queue.subscriptionIn("retrying")) === undefined) throw missingSubscription(retrying);
     let sealed = 0;
-    const count = await this.#return(found, { to: parseTopic(retrying) }, ({ isEncrypted, content }) => {
-      const canCopy = !isEncrypted || (queue.encrypts && content.kind !== "encrypted");
+    const count = await this.#return(found, { to: parseTopic(retrying) }, ({ content }) => {
+      const canCopy = content.kind !== "encrypted";
       if (!canCopy) sealed++;
       return canCopy;
     });
@@ -38,7 +38,7 @@ export class FailedJobs {
     throw new PulsarError(
       "CryptoError",
       `encrypted jobs stay in ${failed} (retried: ${count}, left: ${sealed}); ` +
-        "give the queue encryptionKeys, and a cryptoKeyReader with its private key",
+        "give the queue a cryptoKeyReader with their private key",
     );
   }
 

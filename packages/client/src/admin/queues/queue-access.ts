@@ -62,11 +62,6 @@ export class QueueAccess implements LetterAccess<StoredJob> {
     this.#options = options;
   }
 
-  /** Whether the copies that it sends are encrypted. */
-  get encrypts(): boolean {
-    return (this.#options.encryptionKeys?.length ?? 0) > 0;
-  }
-
   async client(): Promise<QueueAdminOptions["client"]> {
     return this.#client;
   }
@@ -107,7 +102,7 @@ export class QueueAccess implements LetterAccess<StoredJob> {
   }
 
   openReader(topic: string, first: Position, receiverQueueSize: number): Promise<Reader<Undecoded>> {
-    const { cryptoKeyReader } = this.#options;
+    const { cryptoKeyReader, encryptionKeys } = this.#options;
     return this.#client.createReader({
       topic,
       schema: this.#schema,
@@ -117,7 +112,8 @@ export class QueueAccess implements LetterAccess<StoredJob> {
       // Jobs can finish, and be deleted, while they are read.
       onGap: () => undefined,
       cryptoFailureAction: "CONSUME",
-      ...(cryptoKeyReader && { cryptoKeyReader }),
+      // A job that it has decrypted must not be copied without encryption.
+      ...(cryptoKeyReader && encryptionKeys && { cryptoKeyReader }),
     });
   }
 

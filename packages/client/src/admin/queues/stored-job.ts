@@ -27,11 +27,6 @@ export class StoredJob extends MessageFields implements ReadMessage {
     return this.#message.entry.metadata.numMessagesInBatch ?? 1;
   }
 
-  /** Whether it is stored with encryption, even if the reader has decrypted it. */
-  get isEncrypted(): boolean {
-    return this.#message.entry.metadata.encryptionKeys.length > 0;
-  }
-
   /** Whether it is only one chunk of a job. A reader cannot join chunks that it cannot decrypt. */
   get isChunk(): boolean {
     const { metadata, chunks } = this.#message.entry;
