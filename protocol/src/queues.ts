@@ -35,3 +35,9 @@ export const SCHEDULE_KEY_PREFIX = "schedule:";
 
 /** With the name of a schedule, the key of the record that says until when one of its jobs is postponed. */
 export const POSTPONED_KEY_PREFIX = "postponed:";
+
+/** With the position of a job, the key of the record with which a worker bids for the turn of the job's merge key. */
+export const MERGE_KEY_PREFIX = "merge:";
+
+/** The property of the message that removes such a record after a successful call. It says which jobs the call stands for. */
+export const COVER_PROPERTY = "COVER";

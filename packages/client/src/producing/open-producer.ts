@@ -24,9 +24,10 @@ export async function openProducer(
   onClosed: (producer: TopicProducer) => void,
 ): Promise<TopicProducer> {
   // Only a page that sends jobs loads their code.
-  const topics = asked.isQueue
-    ? (await loaded(context.runtime, import("../queue/queue-topics.ts"))).QueueTopics
-    : TopicPartitions;
+  const topics =
+    asked.jobWindowMs !== undefined
+      ? (await loaded(context.runtime, import("../queue/queue-topics.ts"))).QueueTopics
+      : TopicPartitions;
   // An automatic schema adapts to the topic's schema.
   const adapts = asked.schema?.bind !== undefined;
   const fetched =

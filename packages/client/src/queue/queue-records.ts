@@ -5,6 +5,7 @@ import { addReader } from "../calls/readers.ts";
 import { STALLED_MS, within } from "../context/deadline.ts";
 import type { ClientCore } from "../core/client-core.ts";
 import { AlreadyClosedError, toPulsarError } from "../errors/errors.ts";
+import type { Message } from "../messages/message.ts";
 import { parseTopic } from "../messages/parse-topic.ts";
 import type { TopicDefinition, TopicToRead } from "../producing/options/topic-definition.ts";
 import type { TopicProducer } from "../producing/topic-producer.ts";
@@ -19,8 +20,13 @@ const SOON_MS = 1000;
 
 const utf8 = new TextDecoder();
 
-/** Called for each record that is stored, and with `undefined` for one that is removed. */
-export type RecordListener = (key: string, value: string | undefined) => void;
+type Properties = Readonly<Record<string, string>>;
+
+/**
+ * Called for each record that is stored, and with `undefined` for one that is removed. It gets the `properties` only
+ * of a message that this cluster has stored while the worker followed it.
+ */
+export type RecordListener = (key: string, value: string | undefined, properties: Properties | undefined) => void;
 
 /**
  * The records that the workers of a queue share in a compacted topic. A worker goes on if the cluster refuses that topic,
@@ -42,6 +48,8 @@ export class QueueRecords {
   #producer: TopicProducer | undefined;
   #timer: Timer | undefined;
   #failure: unknown;
+  /** The message of which the listeners are about to learn. */
+  #update: Message | undefined;
   /** The work that still has to write a record. */
   readonly #unfinished = new Set<Promise<unknown>>();
   #isClosed = false;
@@ -105,14 +113,14 @@ export class QueueRecords {
   }
 
   /** Stores a record, or removes it with `null`. Resolves with whether the broker has confirmed that. Never rejects. */
-  async write(key: string, data: string | null): Promise<boolean> {
+  async write(key: string, data: string | null, properties?: Properties): Promise<boolean> {
     const producer = this.#producer;
     if (producer === undefined) return false;
     try {
       // Each call would otherwise wait for a record that a deleted topic cannot store.
       const [away] = producer.disconnected();
       if (away?.error?.code === "TopicNotFound") throw away.error;
-      await producer.send({ key, data });
+      await producer.send({ key, data, ...(properties && { properties }) });
       return true;
     } catch (thrown) {
       const error = toPulsarError(thrown);
@@ -152,6 +160,9 @@ export class QueueRecords {
     this.#reading = "following";
     for (const key of earlier?.keys() ?? []) if (!view.has(key)) this.#notify(key, undefined);
     view.forEachAndListen(this.#notify);
+    view.onUpdate = (message) => {
+      this.#update = message;
+    };
     void view.whenEnded().then((error) => {
       this.#reading = "refused";
       this.#report(error);
@@ -163,7 +174,9 @@ export class QueueRecords {
 
   readonly #notify = (key: string, bytes: Uint8Array | undefined): void => {
     const value = bytes && utf8.decode(bytes);
-    for (const listener of this.#listeners) listener(key, value);
+    const properties = this.#update?.replicatedFrom === undefined ? this.#update?.properties : undefined;
+    this.#update = undefined;
+    for (const listener of this.#listeners) listener(key, value, properties);
   };
 
   #report(error: unknown): void {

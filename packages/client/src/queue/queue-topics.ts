@@ -57,8 +57,7 @@ export class QueueTopics implements ProducerPartitions {
     counted?: number,
   ): Promise<ProducerPartitions> {
     const options = { ...asked, onId: addJobId };
-    const own = await TopicPartitions.open(context, options, stats, counted);
-    return reliesOnIds(options) ? own : new QueueTopics(context, options, stats, own);
+    return new QueueTopics(context, options, stats, await TopicPartitions.open(context, options, stats, counted));
   }
 
   get name(): string {
@@ -98,7 +97,9 @@ export class QueueTopics implements ProducerPartitions {
     return [...this.#own.disconnected(), ...delayed.filter(({ error }) => !isRefusal(error))];
   }
 
-  send(message: ProducerMessage, waitedMs: number): Promise<MessageId> {
+  send(given: ProducerMessage, waitedMs: number): Promise<MessageId> {
+    const { jobWindowMs } = this.#options;
+    const message = jobWindowMs && given && !hasDelay(given) ? { ...given, deliverAfterMs: jobWindowMs } : given;
     if (!this.#hasLongDelay(message) || this.ended !== undefined) return this.#own.send(message, waitedMs);
     keepData(message);
     return this.#line.enter(this.#whenOpen(), waitedMs, (totalMs) => this.#sendDelayed(message, totalMs));
@@ -138,7 +139,7 @@ export class QueueTopics implements ProducerPartitions {
 
   /** A job with a `sequenceId` stays, because each topic deduplicates alone. An invalid message fails in the queue's topic. */
   #hasLongDelay(message: ProducerMessage | undefined): boolean {
-    if (message?.deliverAt === undefined && message?.deliverAfterMs === undefined) return false;
+    if (!message || !hasDelay(message) || reliesOnIds(this.#options)) return false;
     const { deliverAt, deliverAfterMs = 0, sequenceId } = message;
     const delayMs = deliverAt === undefined ? deliverAfterMs : deliverAt - this.#context.runtime.clock.now();
     return delayMs >= LONG_DELAY_MS && sequenceId === undefined;
@@ -192,6 +193,10 @@ export class QueueTopics implements ProducerPartitions {
     this.#refusedMs = runtime.clock.monotonicMs();
     warnings.once(`jobs with a long delay stay in their queue's topic, because ${this.#options.topic} ${remedy}`);
   }
+}
+
+function hasDelay({ deliverAt, deliverAfterMs }: ProducerMessage): boolean {
+  return deliverAt !== undefined || deliverAfterMs !== undefined;
 }
 
 function isRefusal(error: PulsarError | undefined): boolean {

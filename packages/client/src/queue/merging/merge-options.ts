@@ -1,0 +1,22 @@
+import { InvalidConfigurationError } from "../../errors/errors.ts";
+import { delay, optionalFunction } from "../../options/check-options.ts";
+import type { QueueOptions } from "../queue-options.ts";
+
+export interface MergeOptions {
+  readonly mergeBy: (job: never) => string | undefined;
+  readonly windowMs: number;
+}
+
+/** Throws `InvalidConfigurationError` for an invalid option. */
+export function resolveMerging<T, R>({ mergeBy, mergeWindowMs, setup }: QueueOptions<T, R>): MergeOptions | undefined {
+  optionalFunction("mergeBy", mergeBy);
+  const windowMs = delay("mergeWindowMs", mergeWindowMs, 0);
+  if (mergeBy === undefined && windowMs > 0) throw new InvalidConfigurationError("mergeWindowMs needs mergeBy");
+  const ttl = setup?.policies?.messageTTL ?? 0;
+  if (ttl > 0 && windowMs >= ttl * 1000) {
+    throw new InvalidConfigurationError(
+      `mergeWindowMs reaches the messageTTL of ${ttl} s, so each job would expire before its call`,
+    );
+  }
+  return mergeBy && { mergeBy, windowMs };
+}
