@@ -1,5 +1,7 @@
-import { A as Authentication, C as ClientTlsOptions, a as ClientRuntime, R as RetentionPolicies, I as InactiveTopicPolicies, P as PulsarError, b as PulsarErrorCode } from './types-topic-setup.d.js';
-import { M as MessageId } from './types-message-id.d.js';
+import { A as Authentication, c as ClientTlsOptions, d as ClientRuntime, ab as RetentionPolicies, U as InactiveTopicPolicies, b as PulsarError, a7 as PulsarErrorCode, r as ProducerOptions, P as Producer, f as ConsumerOptions, C as Consumer, l as ReaderOptions, R as Reader, n as TableViewOptions } from './types-table-view-options.d.js';
+import { M as MessageId } from './types-producer-message.d.js';
+import { T as TableView, Q as QueueDefinition } from './types-table-view.d.js';
+import './types-schema.d.js';
 interface AdminOptions {
     serviceUrl: string;
     authentication?: Authentication | undefined;
@@ -453,6 +455,51 @@ declare class AdminError extends PulsarError {
     readonly topic: string | undefined;
     constructor(status: number, reason: string, request: string, code?: PulsarErrorCode);
 }
+type JobState = "waiting" | "delayed" | "retrying" | "failed";
+interface QueueJob<T = Uint8Array> {
+    readonly id: string;
+    readonly value: T;
+    readonly failures: number;
+    readonly dueAt: number;
+    readonly error: string | undefined;
+}
+interface QueueStatus {
+    readonly waiting: number;
+    readonly running: number;
+    readonly delayed: number;
+    readonly retrying: number;
+    readonly failed: number;
+    readonly oldestWaitingMs: number | undefined;
+    readonly workers: number;
+}
+interface QueueAdminOptions {
+    readonly client: {
+        createProducer(options: ProducerOptions): Promise<Producer>;
+        subscribe(options: ConsumerOptions): Promise<Consumer>;
+        createReader<T>(options: ReaderOptions<T>): Promise<Reader<T>>;
+        createTableView(options: TableViewOptions): Promise<TableView>;
+        getPartitionsForTopic(topic: string): Promise<string[]>;
+    };
+    readonly admin: {
+        readonly topics: Topics;
+        readonly subscriptions: Subscriptions;
+        readonly schemas: Schemas;
+        request<T = unknown>(method: Method, path: string, request?: AdminRequest): Promise<T>;
+    };
+}
+declare class QueueAdmin<T = Uint8Array> {
+    #private;
+    constructor(queue: QueueDefinition<never, T>, options: QueueAdminOptions);
+    status(): Promise<QueueStatus>;
+    jobs(state: JobState): AsyncGenerator<QueueJob<T>, void, undefined>;
+    retry(): Promise<number>;
+    retry(id: string | MessageId): Promise<number>;
+    remove(id: string | MessageId): Promise<boolean>;
+    clear(state: JobState): Promise<void>;
+    pause(): Promise<void>;
+    resume(): Promise<void>;
+    isPaused(): Promise<boolean>;
+}
 interface PulsarAdmin {
     readonly clusters: Clusters;
     readonly tenants: Tenants;
@@ -470,5 +517,5 @@ declare const PulsarAdmin: {
     new (options: AdminOptions): PulsarAdmin;
     readonly prototype: PulsarAdmin;
 };
-export { AdminError, Bookies, Brokers, Clusters, InactiveTopicPolicies, Lookups, Namespaces, PulsarAdmin, ResourceGroups, RetentionPolicies, Schemas, Subscriptions, Tenants, Topics };
-export type { AdminOptions, AdminRequest, AuthAction, AutoTopicCreation, BacklogQuota, BacklogQuotaType, BacklogQuotas, Bundles, ClusterData, ConsumerStats, CreateTopicOptions, CursorStats, DelayedDeliveryPolicies, DeleteOptions, DeleteSubscriptionOptions, DispatchRate, InternalStats, LeaderBroker, LedgerStats, LongRunningStatus, Method, NamespaceOptions, NamespacePolicy, NamespacePolicyValues, PartitionedTopicStats, PersistencePolicies, Policies, PolicyOptions, PublishRate, PublisherStats, RequestOptions, ResourceGroupLimits, ScalableTopicStats, SchemaCompatibilityStrategy, SchemaPayload, SplitOptions, StoredMessage, StoredSchema, SubscribeRate, SubscriptionPolicy, SubscriptionPolicyValues, SubscriptionPosition, SubscriptionStats, SubscriptionTypeName, TenantInfo, TopicDomainName, TopicOwner, TopicPolicy, TopicPolicyValues, TopicStats, UnloadBundleOptions };
+export { AdminError, Bookies, Brokers, Clusters, InactiveTopicPolicies, Lookups, Namespaces, PulsarAdmin, QueueAdmin, ResourceGroups, RetentionPolicies, Schemas, Subscriptions, Tenants, Topics };
+export type { AdminOptions, AdminRequest, AuthAction, AutoTopicCreation, BacklogQuota, BacklogQuotaType, BacklogQuotas, Bundles, ClusterData, ConsumerStats, CreateTopicOptions, CursorStats, DelayedDeliveryPolicies, DeleteOptions, DeleteSubscriptionOptions, DispatchRate, InternalStats, JobState, LeaderBroker, LedgerStats, LongRunningStatus, Method, NamespaceOptions, NamespacePolicy, NamespacePolicyValues, PartitionedTopicStats, PersistencePolicies, Policies, PolicyOptions, PublishRate, PublisherStats, QueueAdminOptions, QueueJob, QueueStatus, RequestOptions, ResourceGroupLimits, ScalableTopicStats, SchemaCompatibilityStrategy, SchemaPayload, SplitOptions, StoredMessage, StoredSchema, SubscribeRate, SubscriptionPolicy, SubscriptionPolicyValues, SubscriptionPosition, SubscriptionStats, SubscriptionTypeName, TenantInfo, TopicDomainName, TopicOwner, TopicPolicy, TopicPolicyValues, TopicStats, UnloadBundleOptions };

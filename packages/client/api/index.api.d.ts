@@ -1,11 +1,13 @@
-import { m as ConnectionSubject, V as ValueToSend, n as TopicDefinitionOptions, o as RedeliveryBackoff, c as TopicDefinition, H as HandlerContext, d as RunOptions, C as Consumer, b as ConsumerOptions, h as TopicToRead, S as ServiceUrlProvider, p as ProducerOptions, i as TopicToWrite, P as Producer, j as ReaderOptions, R as Reader, l as TableViewOptions, D as DrainOptions, e as CloseResult, f as CloseOptions, a as PulsarClientOptions } from './types-table-view-options.d.js';
-export { A as AcknowledgeOptions, q as AutoSplitPolicy, B as BatchContext, r as BatchHandler, s as BatchReceivePolicy, g as CircuitBreakerOptions, t as ConnectionChange, u as ConsumerCryptoFailureAction, v as ConsumerEventListener, w as ConsumerInterceptor, x as ConsumerStats, y as CryptoKeyReader, z as DeadLetterPolicy, E as EncryptionKeyInfo, F as FailureAction, G as FailureDecision, I as FixedKeys, J as Gap, K as HashingScheme, L as InitialPosition, M as KeySharedPolicy, N as Logger, O as MessageHandler, Q as MessageListener, U as MessageRouter, W as MessageRoutingMode, X as MultiplierBackoffOptions, Y as PauseOptions, Z as ProducerAccessModeName, _ as ProducerCryptoFailureAction, $ as ProducerInterceptor, a0 as ProducerStats, k as ReaderSettings, a1 as ReaderStart, a2 as ReceiveOptions, a3 as ReconsumeOptions, a4 as RunBatchesOptions, a5 as SeekFunction, a6 as SeekOptions, a7 as SeekPosition, a8 as ServiceChoice, a9 as ServiceUrlControl, aa as StickyPolicy, ab as SubscriptionMode, ac as SubscriptionTopicsMode, ad as SubscriptionType, ae as TopicProducerOptions, T as TransactionContext, af as TransactionalOptions, ag as UnsubscribeOptions, ah as defineTopic, ai as fixedKeys, aj as multiplierRedeliveryBackoff } from './types-table-view-options.d.js';
-import { P as PulsarError, T as TopicSetup, A as Authentication, C as ClientTlsOptions } from './types-topic-setup.d.js';
-export { c as AlreadyClosedError, d as ClientCertificate, e as ClientErrorCode, a as ClientRuntime, f as ConnectionError, I as InactiveTopicPolicies, g as InvalidConfigurationError, b as PulsarErrorCode, R as RetentionPolicies, S as SchemaError, h as ServerErrorName, i as ServerResponseError, j as TimeoutError, k as TopicSetupPolicies, l as basicAuthentication, t as tokenAuthentication } from './types-topic-setup.d.js';
-import { c as Stall, M as Message, S as SendOptions, b as TransactionOptions, a as Transaction } from './types-telemetry.d.js';
-export { A as Amount, B as BareMessage, C as CompressionName, d as ConsumerTelemetry, E as EncryptedDataKey, e as EncryptionContext, L as LookupType, f as MessagePlace, P as ProducerMessage, g as ProducerTelemetry, h as SendTelemetry, i as StallKind, T as Telemetry, j as TransactionId, k as TransactionState } from './types-telemetry.d.js';
-import { M as MessageId } from './types-message-id.d.js';
-export { C as ChunkPlace, a as MessageIdFields } from './types-message-id.d.js';
+import { V as ValueToSend, o as TopicDefinitionOptions, p as RedeliveryBackoff, q as TopicSetup, b as PulsarError, A as Authentication, c as ClientTlsOptions, f as ConsumerOptions, j as TopicToRead, r as ProducerOptions, k as TopicToWrite, P as Producer, C as Consumer, l as ReaderOptions, R as Reader, n as TableViewOptions, D as DrainOptions, g as CloseResult, h as CloseOptions } from './types-table-view-options.d.js';
+export { s as AcknowledgeOptions, t as AlreadyClosedError, u as AutoSplitPolicy, B as BatchContext, v as BatchHandler, w as BatchReceivePolicy, i as CircuitBreakerOptions, x as ClientCertificate, y as ClientErrorCode, d as ClientRuntime, z as ConnectionError, E as ConsumerCryptoFailureAction, F as ConsumerEventListener, G as ConsumerInterceptor, I as ConsumerStats, J as CryptoKeyReader, K as DeadLetterPolicy, L as EncryptionKeyInfo, M as FailureAction, N as FailureDecision, O as FixedKeys, Q as Gap, H as HandlerContext, S as HashingScheme, U as InactiveTopicPolicies, W as InitialPosition, X as InvalidConfigurationError, Y as KeySharedPolicy, Z as MessageHandler, _ as MessageListener, $ as MessageRouter, a0 as MessageRoutingMode, a1 as MultiplierBackoffOptions, a2 as PauseOptions, a3 as ProducerAccessModeName, a4 as ProducerCryptoFailureAction, a5 as ProducerInterceptor, a6 as ProducerStats, a7 as PulsarErrorCode, m as ReaderSettings, a8 as ReaderStart, a9 as ReceiveOptions, aa as ReconsumeOptions, ab as RetentionPolicies, ac as RunBatchesOptions, a as RunOptions, ad as SchemaError, ae as SeekFunction, af as SeekOptions, ag as SeekPosition, ah as ServerErrorName, ai as ServerResponseError, aj as StickyPolicy, ak as SubscriptionMode, al as SubscriptionTopicsMode, am as SubscriptionType, an as TimeoutError, T as TopicDefinition, ao as TopicProducerOptions, ap as TopicSetupPolicies, e as TransactionContext, aq as TransactionalOptions, ar as UnsubscribeOptions, as as basicAuthentication, at as defineTopic, au as fixedKeys, av as multiplierRedeliveryBackoff, aw as tokenAuthentication } from './types-table-view-options.d.js';
+import { C as ConnectionSubject, S as ServiceUrlProvider, P as PulsarClientOptions } from './types-client-options.d.js';
+export { a as ConnectionChange, L as Logger, b as ServiceChoice, c as ServiceUrlControl } from './types-client-options.d.js';
+import { S as Stall } from './types-telemetry.d.js';
+export { A as Amount, C as ConsumerTelemetry, L as LookupType, M as MessagePlace, P as ProducerTelemetry, a as SendTelemetry, b as StallKind, T as Telemetry } from './types-telemetry.d.js';
+import { S as SendOptions, M as MessageId, b as TransactionOptions, T as Transaction } from './types-producer-message.d.js';
+export { B as BareMessage, C as ChunkPlace, c as CompressionName, E as EncryptedDataKey, d as EncryptionContext, a as Message, e as MessageIdFields, P as ProducerMessage, f as TransactionId, g as TransactionState } from './types-producer-message.d.js';
+import { Q as QueueDefinition, S as SentJob, a as QueueWorker, T as TableView } from './types-table-view.d.js';
+export { J as JobContext, b as TableViewListener } from './types-table-view.d.js';
 export { G as GenericRecord, S as SchemaFormat, a as autoConsumeSchema, b as autoProduceSchema } from './types-auto-schemas.d.js';
 import { S as Schema } from './types-schema.d.js';
 export { b as SchemaInfo, c as SchemaReader, a as SchemaTypeName } from './types-schema.d.js';
@@ -40,22 +42,6 @@ interface StandardIssue {
 interface StandardPathSegment {
     readonly key: PropertyKey;
 }
-interface Disconnection extends ConnectionSubject {
-    readonly error: PulsarError | undefined;
-}
-interface BlockedKey {
-    readonly topic: string;
-    readonly subscription: string;
-    readonly key: string;
-    readonly messages: number;
-}
-interface ClientHealth {
-    readonly ready: boolean;
-    readonly state: "open" | "draining" | "closed";
-    readonly disconnected: readonly Disconnection[];
-    readonly blockedKeys?: readonly BlockedKey[] | undefined;
-    readonly stalls?: readonly Stall[] | undefined;
-}
 interface ScheduleTick {
     readonly time: number;
     readonly previousTime: number | undefined;
@@ -79,38 +65,25 @@ interface QueueOptions<T = Uint8Array, R = T> extends Omit<TopicDefinitionOption
     retryBackoff?: RedeliveryBackoff | undefined;
     handlerTimeoutMs?: number | undefined;
     schedules?: Readonly<Record<string, Schedule<NoInfer<T>>>> | undefined;
+    mergeBy?: ((job: NoInfer<R>) => string | undefined) | undefined;
+    mergeWindowMs?: number | undefined;
     setup?: Omit<TopicSetup, "partitions"> | undefined;
 }
-interface QueueDefinition<T = Uint8Array, R = T> extends TopicDefinition<T, R> {
-    readonly subscription: "workers";
+interface Disconnection extends ConnectionSubject {
+    readonly error: PulsarError | undefined;
 }
-interface SentJob extends MessageId {
-    readonly jobId: string;
-}
-interface JobContext extends HandlerContext {
-    readonly jobId: string;
-}
-type QueueWorker<T = Uint8Array> = {
-    run(handler: (message: Message<T>, context: JobContext) => unknown, options?: RunOptions<T>): Promise<void>;
-} & Consumer<T>;
-type TableViewListener<T> = (key: string, value: T | undefined) => void;
-declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
-    #private;
+interface BlockedKey {
     readonly topic: string;
-    get size(): number;
-    get isConnected(): boolean;
-    get(key: string): T | undefined;
-    has(key: string): boolean;
-    keys(): IterableIterator<string>;
-    values(): IterableIterator<T>;
-    entries(): IterableIterator<[string, T]>;
-    [Symbol.iterator](): IterableIterator<[string, T]>;
-    forEach(action: (key: string, value: T) => void): void;
-    listen(listener: TableViewListener<T>): () => void;
-    forEachAndListen(listener: TableViewListener<T>): () => void;
-    refresh(): Promise<void>;
-    close(): Promise<void>;
-    [Symbol.asyncDispose](): Promise<void>;
+    readonly subscription: string;
+    readonly key: string;
+    readonly messages: number;
+}
+interface ClientHealth {
+    readonly ready: boolean;
+    readonly state: "open" | "draining" | "closed";
+    readonly disconnected: readonly Disconnection[];
+    readonly blockedKeys?: readonly BlockedKey[] | undefined;
+    readonly stalls?: readonly Stall[] | undefined;
 }
 declare function tokenFileAuthentication(path: string): Authentication;
 interface TlsAuthenticationOptions {
@@ -243,5 +216,5 @@ declare const PulsarClient: {
     readonly prototype: PulsarClient;
 };
 declare function createClient(options: PulsarClientOptions): PulsarClient;
-export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, HandlerContext, Message, MessageId, PostponeError, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, Reader, ReaderOptions, RedeliveryBackoff, RunOptions, Schema, SendOptions, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicDefinition, TopicDefinitionOptions, TopicSetup, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, defineQueue, defineSubscription, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
-export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, CronSchedule, Disconnection, IntervalSchedule, JobContext, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, PostponeErrorOptions, QueueDefinition, QueueOptions, QueueWorker, Schedule, ScheduleTick, SentJob, StandardValidator, SubscriptionDefinition, TableViewListener, TlsAuthenticationOptions, UnavailableErrorOptions };
+export { Authentication, ClientTlsOptions, CloseOptions, CloseResult, ConnectionSubject, Consumer, ConsumerOptions, DrainOptions, FinalError, MessageId, PostponeError, Producer, ProducerOptions, PulsarClient, PulsarClientOptions, PulsarError, QueueDefinition, QueueWorker, Reader, ReaderOptions, RedeliveryBackoff, Schema, SendOptions, SentJob, ServiceUrlProvider, Stall, TableView, TableViewOptions, TopicDefinitionOptions, TopicSetup, TopicToRead, TopicToWrite, Transaction, TransactionOptions, UnavailableError, ValueToSend, autoClusterFailover, booleanSchema, bytesSchema, controlledClusterFailover, createClient, dateSchema, defineQueue, defineSubscription, doubleSchema, floatSchema, instantSchema, int16Schema, int32Schema, int64Schema, int8Schema, jsonSchema, keyValueSchema, localDateSchema, localDateTimeSchema, localTimeSchema, oauth2Authentication, stringSchema, timeSchema, timestampSchema, tlsAuthentication, tokenFileAuthentication };
+export type { AutoClusterFailoverOptions, BlockedKey, ClientHealth, ControlledClusterFailoverOptions, CronSchedule, Disconnection, IntervalSchedule, JsonDefinitionOptions, JsonSchemaOptions, KeyValue, KeyValueOptions, OAuth2ClientCredentials, OAuth2Options, PostponeErrorOptions, QueueOptions, Schedule, ScheduleTick, StandardValidator, SubscriptionDefinition, TlsAuthenticationOptions, UnavailableErrorOptions };

@@ -1,11 +1,12 @@
 import { ClientProxy, ProducerSerializer, ProducerDeserializer, ReadPacket, WritePacket, BaseRpcContext, Server, CustomTransportStrategy, ConsumerSerializer, ConsumerDeserializer, MessageHandler } from '@nestjs/microservices';
 import { Observable } from 'rxjs';
 import { PulsarClient } from './index.js';
-import { M as MessageId } from './types-message-id.d.js';
-import { a as PulsarClientOptions, C as Consumer, H as HandlerContext, T as TransactionContext, b as ConsumerOptions, c as TopicDefinition, d as RunOptions } from './types-table-view-options.d.js';
-import { M as Message, a as Transaction, S as SendOptions, b as TransactionOptions } from './types-telemetry.d.js';
+import { M as MessageId, a as Message, T as Transaction, S as SendOptions, b as TransactionOptions } from './types-producer-message.d.js';
+import { P as PulsarClientOptions } from './types-client-options.d.js';
+import { C as Consumer, H as HandlerContext, e as TransactionContext, f as ConsumerOptions, T as TopicDefinition, a as RunOptions } from './types-table-view-options.d.js';
 import { LoggerService } from '@nestjs/common';
-import './types-topic-setup.d.js';
+import './types-telemetry.d.js';
+import './types-table-view.d.js';
 import './types-auto-schemas.d.js';
 import './types-schema.d.js';
 interface PulsarTransportOptions {
@@ -51,6 +52,7 @@ declare class PulsarContext<T = unknown> extends BaseRpcContext<[
     getTopic(): string;
     getMetadata(): Readonly<Record<string, string>>;
     getAttempt(): number;
+    getJobId(): string;
     getSignal(): AbortSignal;
     getTransaction(): Transaction;
 }

@@ -1,6 +1,6 @@
 import { Context, TracerProvider, MeterProvider } from '@opentelemetry/api';
-import { M as Message, T as Telemetry } from './types-telemetry.d.js';
-import './types-message-id.d.js';
+import { a as Message } from './types-producer-message.d.js';
+import { T as Telemetry } from './types-telemetry.d.js';
 import './types-schema.d.js';
 declare function contextOf(message: Message<unknown>): Context;
 interface OpenTelemetryOptions {

@@ -1,8 +1,8 @@
-import { D as DrainOptions, e as CloseResult, f as CloseOptions, g as CircuitBreakerOptions, b as ConsumerOptions, C as Consumer, R as Reader, h as TopicToRead, i as TopicToWrite, V as ValueToSend, P as Producer, j as ReaderOptions, k as ReaderSettings, l as TableViewOptions, a as PulsarClientOptions } from './types-table-view-options.d.js';
-import { P as PulsarError } from './types-topic-setup.d.js';
+import { P as PulsarClientOptions } from './types-client-options.d.js';
+import { b as PulsarError, D as DrainOptions, g as CloseResult, h as CloseOptions, i as CircuitBreakerOptions, f as ConsumerOptions, C as Consumer, R as Reader, j as TopicToRead, k as TopicToWrite, V as ValueToSend, P as Producer, l as ReaderOptions, m as ReaderSettings, n as TableViewOptions } from './types-table-view-options.d.js';
 import { ObservableInput, OperatorFunction, Observable } from 'rxjs';
-import { M as Message, S as SendOptions, P as ProducerMessage, B as BareMessage } from './types-telemetry.d.js';
-import { M as MessageId } from './types-message-id.d.js';
+import { a as Message, S as SendOptions, M as MessageId, P as ProducerMessage, B as BareMessage } from './types-producer-message.d.js';
+import './types-telemetry.d.js';
 import './types-schema.d.js';
 interface ConnectionStatus {
     readonly connected: boolean;

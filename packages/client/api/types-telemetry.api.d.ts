@@ -1,77 +1,4 @@
-import { M as MessageId } from './types-message-id.d.js';
-import { S as Schema } from './types-schema.d.js';
-type CompressionName = "NONE" | "LZ4" | "ZLIB" | "ZSTD" | "SNAPPY";
-interface EncryptedDataKey {
-    readonly value: Uint8Array;
-    readonly metadata: Readonly<Record<string, string>>;
-}
-interface EncryptionContext {
-    readonly keys: Readonly<Record<string, EncryptedDataKey>>;
-    readonly algorithm: string;
-    readonly param: Uint8Array;
-    readonly compressionType: CompressionName;
-    readonly uncompressedMessageSize: number;
-    readonly batchSize: number | undefined;
-    readonly isEncrypted: boolean;
-}
-interface Message<T = Uint8Array> {
-    readonly data: Uint8Array;
-    readonly value: T;
-    readonly messageId: MessageId;
-    readonly topic: string;
-    readonly properties: Readonly<Record<string, string>>;
-    readonly key: string | undefined;
-    readonly keyBytes: Uint8Array | undefined;
-    readonly hasBase64EncodedKey: boolean;
-    readonly orderingKey: Uint8Array | undefined;
-    readonly eventTime: number;
-    readonly publishTime: number;
-    readonly producerName: string;
-    readonly sequenceId: number;
-    readonly redeliveryCount: number;
-    readonly hasNullValue: boolean;
-    readonly schemaVersion: Uint8Array | undefined;
-    readonly encryptionContext: EncryptionContext | undefined;
-    readonly replicatedFrom: string | undefined;
-    readonly brokerPublishTime: number | undefined;
-    readonly index: number | undefined;
-    text(): string;
-    toString(): string;
-}
-declare class TransactionId {
-    readonly mostSigBits: number;
-    readonly leastSigBits: number;
-    constructor(mostSigBits: number, leastSigBits: number);
-    toString(): string;
-}
-interface TransactionOptions {
-    timeoutMs?: number | undefined;
-}
-type TransactionState = "OPEN" | "COMMITTING" | "ABORTING" | "COMMITTED" | "ABORTED" | "TIMED_OUT" | "ERROR";
-interface Transaction extends AsyncDisposable {
-    readonly id: TransactionId;
-    readonly state: TransactionState;
-    commit(): Promise<void>;
-    abort(): Promise<void>;
-    [Symbol.asyncDispose](): Promise<void>;
-}
-interface ProducerMessage<T = Uint8Array> {
-    value?: T | undefined;
-    data?: Uint8Array | string | null | undefined;
-    properties?: Readonly<Record<string, string>> | undefined;
-    key?: string | Uint8Array | undefined;
-    orderingKey?: string | Uint8Array | undefined;
-    eventTime?: number | undefined;
-    sequenceId?: number | undefined;
-    deliverAt?: number | undefined;
-    deliverAfterMs?: number | undefined;
-    replicationClusters?: readonly string[] | undefined;
-    disableReplication?: boolean | undefined;
-    transaction?: Transaction | undefined;
-    schema?: Schema<T, unknown> | undefined;
-}
-type SendOptions = Omit<ProducerMessage, "value" | "data" | "schema">;
-type BareMessage<T = Uint8Array> = unknown extends T ? string | Uint8Array : T extends string | Uint8Array ? string | Uint8Array : never;
+import { P as ProducerMessage, M as MessageId, a as Message } from './types-producer-message.d.js';
 type StallKind = "outage" | "paused" | "postponed" | "failingHandler" | "slowHandler" | "deadLetterTopic" | "retryTopic" | "crashCount" | "schedule" | "unreadableKey" | "decryption" | "schema" | "codec" | "disconnected" | "subscribe" | "producer" | "send" | "inFlight" | "failingKey" | "full";
 interface Stall {
     readonly kind: StallKind;
@@ -136,5 +63,4 @@ interface ConsumerTelemetry {
     negativelyAcknowledged(place: MessagePlace): void;
     closed(): void;
 }
-export { TransactionId as j };
-export type { Amount as A, BareMessage as B, CompressionName as C, EncryptedDataKey as E, LookupType as L, Message as M, ProducerMessage as P, SendOptions as S, Telemetry as T, Transaction as a, TransactionOptions as b, Stall as c, ConsumerTelemetry as d, EncryptionContext as e, MessagePlace as f, ProducerTelemetry as g, SendTelemetry as h, StallKind as i, TransactionState as k };
+export type { Amount as A, ConsumerTelemetry as C, LookupType as L, MessagePlace as M, ProducerTelemetry as P, Stall as S, Telemetry as T, SendTelemetry as a, StallKind as b };

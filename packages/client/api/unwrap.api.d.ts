@@ -1,9 +1,10 @@
 import { P as Producer, C as Consumer, R as Reader } from './types-table-view-options.d.js';
 import { PulsarClient } from './index.js';
-import './types-telemetry.d.js';
-import './types-message-id.d.js';
+import './types-producer-message.d.js';
 import './types-schema.d.js';
-import './types-topic-setup.d.js';
+import './types-client-options.d.js';
+import './types-telemetry.d.js';
+import './types-table-view.d.js';
 import './types-auto-schemas.d.js';
 type WithMethod<Name extends string> = Readonly<Record<Name, (...args: never[]) => unknown>>;
 declare function unwrap(client: WithMethod<"createReader">): PulsarClient;
