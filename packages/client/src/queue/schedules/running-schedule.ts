@@ -20,14 +20,13 @@ const SKEW_MS_MAX = 300_000;
 
 /**
  * - `dormant`: the worker starts no jobs, or the rule has no further tick.
- * - `early`: the next tick is not due, or a job is postponed.
+ * - `early`: the next tick is not due, another worker goes first, or a job is postponed.
  * - `held`: the previous job has not started.
- * - `yielding`: another worker goes first.
  * - `retrying`: the latest write has failed.
  */
 type State =
   | { readonly kind: "dormant" | "writing" | "stopped" }
-  | { readonly kind: "early" | "held" | "yielding" | "retrying"; readonly timer: Timer };
+  | { readonly kind: "early" | "held" | "retrying"; readonly timer: Timer };
 
 /** Decides when one worker writes for one schedule. */
 export class RunningSchedule {
@@ -37,6 +36,7 @@ export class RunningSchedule {
   readonly #name: string;
   readonly #memory: ScheduleMemory;
   readonly #writer: TickWriter;
+  readonly #yieldMs: number;
   #state: State = { kind: "dormant" };
   #failures: { readonly count: number; readonly sinceMs: number } | undefined;
 
@@ -44,6 +44,7 @@ export class RunningSchedule {
     this.#context = access.core.context;
     this.#worker = worker;
     this.#name = schedule.name;
+    this.#yieldMs = Math.round(YIELD_MS * (1 + access.core.runtime.random.float()));
     this.#memory = new ScheduleMemory(access.records, schedule.name, rule);
     this.#writer = new TickWriter(access, schedule, rule, this.#memory);
     this.postponed = new PostponedJob(access.records, schedule.name);
@@ -58,28 +59,22 @@ export class RunningSchedule {
 
   /** Takes the next step. Call it whenever the time, the records or the worker may have changed. */
   review(): void {
-    this.#step(this.#memory.isLatestWriter);
+    const { kind } = this.#state;
+    if (kind === "writing" || kind === "stopped") return;
+    if (!this.#worker.isStarting) return void this.#rest();
+    const now = this.#context.runtime.clock.now();
+    const memory = this.#memory;
+    memory.tryToJoin(now);
+    if (!memory.isShared) return void this.#write();
+    const waitMs = Math.max(memory.due, this.postponed.until) + (memory.isLatestWriter ? 0 : this.#yieldMs) - now;
+    if (waitMs > 0) this.#awaitTick(waitMs);
+    else if (this.#mayStore()) void this.#write();
+    else this.#wait("held", Math.min(AGAIN_MS.min - waitMs / 2, AGAIN_MS.max), true);
   }
 
   stop(): void {
     this.#enter({ kind: "stopped" });
     this.#context.stalls.forget(this);
-  }
-
-  /** @param hasTurn Whether the worker goes first, or has given the first one its time. */
-  #step(hasTurn: boolean): void {
-    const { kind } = this.#state;
-    if (kind === "writing" || kind === "stopped") return;
-    if (!this.#worker.isStarting) return void this.#rest();
-    const { clock, random } = this.#context.runtime;
-    const memory = this.#memory;
-    memory.tryToJoin();
-    if (!memory.isShared) return void this.#write();
-    const waitMs = Math.max(memory.due, this.postponed.until) - clock.now();
-    if (waitMs > 0) this.#awaitTick(waitMs);
-    else if (!this.#mayStore()) this.#wait("held", Math.min(AGAIN_MS.min - waitMs / 2, AGAIN_MS.max), true);
-    else if (hasTurn) void this.#write();
-    else if (kind !== "yielding" && kind !== "retrying") this.#wait("yielding", YIELD_MS * (1 + random.float()));
   }
 
   readonly #mayStore = (): boolean =>
@@ -127,8 +122,7 @@ export class RunningSchedule {
   }
 
   #wait(kind: Extract<State, { timer: Timer }>["kind"], delayMs: number, recurring = false): void {
-    const onDue = (): void => this.#step(kind !== "early" || this.#memory.isLatestWriter);
-    this.#enter({ kind, timer: this.#context.runtime.clock.setTimer(delayMs, onDue, { recurring }) });
+    this.#enter({ kind, timer: this.#context.runtime.clock.setTimer(delayMs, () => this.review(), { recurring }) });
   }
 
   #enter(state: State): void {

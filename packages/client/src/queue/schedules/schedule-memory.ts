@@ -23,6 +23,8 @@ export class ScheduleMemory {
   readonly #rule: Rule;
   #record: ScheduleRecord | undefined;
   #latest = { tick: 0, sentAt: 0 };
+  /** The time at which the worker first tried to join the schedule. */
+  #startedAt: number | undefined;
   /** Missing until the worker has joined the schedule. */
   #since: number | undefined;
   /** Ticks are computed once, because a cron expression is slow. */
@@ -70,19 +72,21 @@ export class ScheduleMemory {
   }
 
   /** Joins the schedule if its record has the same rule. */
-  tryToJoin(): void {
+  tryToJoin(now: number): void {
+    this.#startedAt ??= now;
     if (this.#record?.rule === this.#rule.text) this.#since ??= this.#record.since;
   }
 
   /**
-   * Joins the schedule. A new or changed rule starts from `now`, and takes the record over. Only a worker that joins does
-   * that, so that old and new workers do not keep rewriting it. Rejects with a `PulsarError`.
+   * Joins the schedule. A new or changed rule starts from the worker's first try, and takes the record over. Only a
+   * worker that joins does that, so that old and new workers do not keep rewriting it. Rejects with a `PulsarError`.
    */
   async join(now: number): Promise<void> {
-    this.tryToJoin();
+    this.tryToJoin(now);
     if (this.#since !== undefined) return;
-    await this.#write(now);
-    this.#since = now;
+    const since = this.#startedAt ?? now;
+    await this.#write(since);
+    this.#since = since;
   }
 
   /** Writes the record if it lags behind. Rejects with a `PulsarError`. */
