@@ -1,3 +1,4 @@
+import { SCHEDULE_PRODUCER_PREFIX } from "@pulsewire/protocol/queues";
 import { BoundedMap } from "@pulsewire/runtime";
 import type { Pitfall } from "../pitfall.ts";
 import type { SeenProducer } from "../seen/seen.ts";
@@ -52,9 +53,11 @@ export function producerPerMessage({ clock, report }: RuleContext): Rule {
   }
 
   return {
-    producer(seen, { epoch, session: { remoteAddress } }) {
+    producer(seen, { epoch, name, session: { remoteAddress } }) {
       // A producer that reconnects has a higher epoch.
       if (epoch > 0) return undefined;
+      // The worker of a queue opens a producer for each tick, because its name is a lock.
+      if (name.startsWith(SCHEDULE_PRODUCER_PREFIX)) return undefined;
       const key = `${seen.topic.id} ${seen.origin}`;
       let series: Series | undefined = joined(key, seen, remoteAddress);
       return {
