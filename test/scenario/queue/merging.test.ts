@@ -69,7 +69,7 @@ describe("jobs with one merge key", () => {
     const { handle, send, pass } = await startMerging({ retryDelayMs: HOUR, handlerTimeoutMs: 2000 });
     await send(...names("a/", 4));
     const onError = ({ message }) => (message === "drop" ? "acknowledge" : undefined);
-    const { calls, values } = await handle((_job, _context, ...rest) => calls.length === 1 && first(...rest), {
+    const { values } = await handle((job, _context, ...rest) => job === "a/0" && first(...rest), {
       concurrency: 3,
       onError,
     });
@@ -176,6 +176,7 @@ describe("jobs with one merge key", () => {
     await send(...names("b/", 3), "c/1");
     await pass(2100);
     expect(keysOf(worker)).toEqual(["a", "b", "c"]);
+    await Promise.all([worker.client.close(), pass(60_000)]);
   });
 
   it("do not merge into a call that began before its worker knew the ends of the topics", async () => {

@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
-import { delay, optionalFunction } from "../../options/check-options.ts";
+import { duration, optionalFunction } from "../../options/check-options.ts";
 import type { QueueOptions } from "../queue-options.ts";
 
 export interface MergeOptions {
@@ -10,7 +10,7 @@ export interface MergeOptions {
 /** Throws `InvalidConfigurationError` for an invalid option. */
 export function resolveMerging<T, R>({ mergeBy, mergeWindowMs, setup }: QueueOptions<T, R>): MergeOptions | undefined {
   optionalFunction("mergeBy", mergeBy);
-  const windowMs = delay("mergeWindowMs", mergeWindowMs, 0);
+  const windowMs = duration("mergeWindowMs", mergeWindowMs, 0);
   if (mergeBy === undefined && windowMs > 0) throw new InvalidConfigurationError("mergeWindowMs needs mergeBy");
   const ttl = setup?.policies?.messageTTL ?? 0;
   if (ttl > 0 && windowMs >= ttl * 1000) {
