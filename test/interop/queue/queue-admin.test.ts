@@ -15,7 +15,6 @@ import { startVersion } from "../versions/start-version.ts";
 const write = useModules();
 const soon = (read) => expect.poll(read, { timeout: 30_000, interval: 100 });
 const HOUR = { deliverAfterMs: 3_600_000 };
-const logger = { debug() {}, info() {}, warn() {}, error() {} };
 
 /** Applies a queue, whose `QueueAdmin` can have clients with fewer permissions. */
 async function startQueue(site, namespace, limited = async () => ({})) {
@@ -23,7 +22,7 @@ async function startQueue(site, namespace, limited = async () => ({})) {
   const module = write(namespace, `export const jobs = defineQueue(NS + "/jobs", ${options});`);
   await applied(0, site, module);
   const { jobs } = await import(pathToFileURL(module).href);
-  const client = new PulsarClient({ ...site.clientOptions, logger });
+  const client = new PulsarClient(site.clientOptions);
   onTestFinished(() => client.close({ timeoutMs: 0 }));
   const queue = new QueueAdmin(jobs, { client, admin: site.admin, ...(await limited(jobs)) });
   const calls = [];

@@ -105,3 +105,13 @@ it.each([
   if (expected === "unknown") await expect(found).rejects.toThrow("It is unknown with which of the 2 versions");
   else expect(await found).toBeUndefined();
 });
+
+it("takes the schema of a delayed job from the topic of long delays, although its letter names the queue", async () => {
+  const [own, delayed] = [versionsOf("JSON", "AVRO"), versionsOf("AVRO", "JSON")];
+  const list = async (name) => (name.endsWith("-workers-DELAYED") ? delayed : own);
+  const schemas = new LetterSchemas({ admin: { schemas: { list } } });
+  const found = ["t", "t-workers-DELAYED"].map((name) =>
+    schemas.of(letterWith({ REAL_SUBSCRIPTION: "workers", REAL_SCHEMA: `0@${topicOf(name).name}` })),
+  );
+  expect(await Promise.all(found)).toEqual([own[0], delayed[0]].map(schemaInfoOf));
+});
