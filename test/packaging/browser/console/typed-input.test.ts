@@ -1,6 +1,6 @@
 // Checks what the tabs Messages, Send and Schema do with typed times, ids and values, and with files and long lists.
 import { readFileSync } from "node:fs";
-import { defineTopic, jsonSchema, PulsarClient, stringSchema } from "@pulsewire/client";
+import { defineQueue, defineTopic, jsonSchema, PulsarClient, stringSchema } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
 import { createNodeRuntime } from "@pulsewire/runtime/node";
 import { startCluster } from "@pulsewire/server";
@@ -191,6 +191,24 @@ it("marks a wrong list at its field, drops the last result, and refuses an incom
   expect((await admin.topics.stats("events")).msgInCounter).toBe(1);
   await view.open("topic/produce?topic=events&copy=999:1");
   await view.shows("Message 999:1 is not stored");
+});
+
+it("sends a job with a long delay to the other topic of its queue, and shows the job's id", async () => {
+  const { client, admin, view, page, button } = await start();
+  const mails = defineQueue("mails", { schema: jsonSchema(z.object({ to: z.string() })) });
+  const delayed = "mails-workers-DELAYED";
+  for (const topic of ["mails", delayed]) await admin.subscriptions.create(topic, "workers");
+  await admin.topics.create("mails-workers-STARTS");
+  await client.send(mails, { to: "ada" });
+  await view.open("topic/produce?topic=mails");
+  await page.getByLabel("to", { exact: true }).fill("reminded");
+  await page.getByLabel("Deliver after, in seconds").fill("3600");
+  await button("Send message").click();
+  await view.shows(`of ${delayed}, with the job id`);
+  expect((await admin.topics.stats(delayed)).subscriptions.workers.msgBacklog).toBe(1);
+  await page.getByRole("link", { name: /^message \d/ }).click();
+  await view.shows('"reminded"');
+  expect(page.url()).toContain(delayed);
 });
 
 it("follows a new version of the schema in the form, and in the verdict of a check", async () => {

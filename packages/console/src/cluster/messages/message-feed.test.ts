@@ -47,7 +47,8 @@ function clusterWith(logs, compacted = []) {
         delete entry.failure;
         if (failure) throw failure;
         const messageId = MessageId.of({ ledgerId, entryId, partition: partitionIndex(topic) });
-        return { topic, messageId, publishTime, properties, data, producerName, hasNullValue: true };
+        const stored = { ledgerId, entryId, entry: { metadata: { producerName, sequenceId: entryId, publishTime } } };
+        return { ...stored, topic, messageId, publishTime, properties, data, producerName, hasNullValue: true };
       },
     };
     readers.add(reader);
