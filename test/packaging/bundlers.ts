@@ -32,6 +32,17 @@ globalThis.produceAndConsume = async (serviceUrl, topic) => {
 };
 `;
 
+const PAGE_WITH_SCHEDULES = `import { defineQueue, PulsarClient } from "@pulsewire/client";
+globalThis.produceAndConsume = async (serviceUrl, topic) => {
+  const client = new PulsarClient({ serviceUrl });
+  const consumer = await client.subscribe({ topic, subscription: "s" });
+  await client.send(defineQueue(topic, { schedules: { nightly: { cron: "@daily", job: "clean" } } }), "bundled");
+  const text = (await consumer.receive()).text();
+  await client.close();
+  return text;
+};
+`;
+
 const PAGE_WITH_CLUSTER = `import { pulsarHandlers, startTestCluster } from "@pulsewire/server/msw";
 import { getResponse, HttpHandler } from "msw";
 globalThis.produceAndConsume = async (_, topic) => {
@@ -122,6 +133,12 @@ export function testBundler(bundler: keyof typeof BUNDLERS, cluster: () => Clust
     await inPage(browser(), cluster(), name);
   };
   it(`a page bundled by ${bundler} produces and consumes`, () => run(bundler, PAGE));
+  it(`a page bundled by ${bundler} sends to a queue with schedules, and has no code that runs them`, async () => {
+    await run(`${bundler}-queue`, PAGE_WITH_SCHEDULES);
+    const dist = distOf(`${bundler}-queue`);
+    const code = readdirSync(dist).map((file) => readFileSync(join(dist, file), "utf8"));
+    expect(code.filter((text) => /CronPattern|cannot store its job/.test(text)).length).toBe(0);
+  });
   it(`a page bundled by ${bundler} runs a cluster of its own`, () => run(`${bundler}-msw`, PAGE_WITH_CLUSTER));
 }
 

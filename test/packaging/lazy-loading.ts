@@ -30,7 +30,28 @@ prototype.require = function (name) {
 new (require("@pulsewire/client").PulsarClient)({ serviceUrl: "pulsar://127.0.0.1:1" });
 console.log(JSON.stringify(names));`;
 
+const SCHEDULES_PROGRAM = `const { defineQueue } = require("@pulsewire/client");
+const hasCroner = () => Object.keys(require.cache).some((file) => file.includes("croner"));
+const poll = defineQueue("poll", { schedules: { a: { everyMs: 1000, job: "a" } } });
+const hourly = defineQueue("hourly", { schedules: { a: { cron: "@hourly", job: "a" } } });
+const topics = [poll, defineQueue("hourly")];
+require("@pulsewire/server/testing").startTestCluster({ topics, clock: "virtual" }).then(async (t) => {
+  await t.client.subscribe(poll);
+  await t.client.send(hourly, "mail");
+  const before = hasCroner();
+  const jobs = [];
+  void (await t.client.subscribe(hourly)).run((job) => void jobs.push(job.text()));
+  await t.time.advance(3_600_000);
+  console.log(JSON.stringify([before, hasCroner(), jobs.slice(0, 2)]));
+  await t.close();
+});`;
+
 export function testLazyLoading(): void {
+  it("only a worker with a cron expression loads croner", async () => {
+    const output = await outputOf(process.execPath, ["-e", SCHEDULES_PROGRAM], project);
+    expect(JSON.parse(output)).toEqual([false, true, ["mail", "a"]]);
+  });
+
   it("a new client loads none of Node's larger modules", async () => {
     const names: string[] = JSON.parse(await outputOf(process.execPath, ["-e", IMPORT_PROGRAM], project));
     expect(names.filter((name) => /^node:(net|crypto|dns|https?|tls|zlib)$/.test(name))).toEqual(["node:net"]);

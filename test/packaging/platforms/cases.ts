@@ -192,6 +192,15 @@ export const CASES: Cases = {
     );
     same(await lastValueFrom(texts), ["a", "b"]);
   },
+  async "Workers of a queue with schedules"({ client, newTopic, adminUrl }) {
+    const schedules = { poll: { cron: "* * * * * *", timeZone: "Europe/Berlin", job: "poll" } };
+    const queue = pulsar.defineQueue(newTopic(), { schema: pulsar.stringSchema(), schedules });
+    const admin = new PulsarAdmin({ serviceUrl: adminUrl });
+    for (const end of ["", "-workers-RETRY", "-workers-DLQ", "-workers-STARTS"])
+      await admin.topics.create(queue.name + end);
+    const worker = await client.subscribe(queue);
+    same(await new Promise((resolve) => void worker.run(({ value }) => resolve(value))), "poll");
+  },
   async "Admin client"(scene) {
     const admin = new PulsarAdmin({ serviceUrl: scene.adminUrl });
     same((await admin.topics.stats(await trip(scene, pulsar.stringSchema(), "a"))).msgInCounter, 1);

@@ -12,6 +12,7 @@ import type { Results } from "./scene.ts";
 const REMEDIES: Readonly<Record<string, string>> = {
   "`pulsar://`": "use a ws:// or wss:// URL",
   "ZSTD, sending": "use LZ4, ZLIB or SNAPPY",
+  "Workers of a queue with schedules": "start its workers in Node, Bun or Deno",
 };
 
 /** The features that the manual promises for all platforms, above its table. */
