@@ -13,12 +13,18 @@ import { startDurable } from "../servers.ts";
 const BULLMQ = join(root, ".cache/peers/bullmq");
 const REDIS = join(root, ".cache/peers/redis");
 const ROLES = ["producer", "worker"] as const;
-/** For each concurrency, the jobs in a round, and the most of BullMQ's CPU time that a job may cost. */
+/** The jobs in a round, how many of them share a merge key, and the most of BullMQ's CPU time that a plain job may cost. */
 const ROWS = [
   { concurrency: 1, jobs: 4000, target: 0.9 },
   { concurrency: 10, jobs: 10_000, target: 0.6 },
   { concurrency: 100, jobs: 20_000, target: 0.5 },
+  { concurrency: 10, jobs: 5000, perKey: 1 },
+  { concurrency: 100, jobs: 10_000, perKey: 1 },
+  { concurrency: 10, jobs: 10_000, perKey: 10 },
+  { concurrency: 100, jobs: 20_000, perKey: 10 },
 ];
+/** The goals for the CPU time of a job with a merge key, beside BullMQ's deduplication. */
+const MERGING_TARGETS = { producer: 0.5, worker: 1 };
 
 /** Returns the versions of the latest BullMQ and Redis, and installs them if necessary. */
 async function installPeers(): Promise<string> {
@@ -65,14 +71,17 @@ async function compare({ bundles, quick, progress }: Context, syncs: boolean): P
   }));
   const section = syncs ? "Both servers sync each write" : "Neither server waits for a sync";
   const figures: Figure[] = [];
-  for (const { concurrency, jobs, target } of ROWS) {
-    progress(`${section}, concurrency ${concurrency}`);
+  let rounds = 0;
+  for (const { concurrency, jobs, target, perKey = 0 } of ROWS) {
+    const keys = perKey === 0 ? "" : perKey === 1 ? ", distinct keys" : `, ${perKey} jobs a key`;
+    progress(`${section}, concurrency ${concurrency}${keys}`);
     const results = new Map<string, QueueRound[]>();
     // The first two rounds warm the programs up.
     for (let round = -2; round < (quick ? 3 : 7); round++) {
       for (const { who, programs } of orderOf(sides, round + 2)) {
+        rounds++;
         for (const [i, dialogue] of programs.entries()) {
-          dialogue.say(`${jobs} ${concurrency}`);
+          dialogue.say(`${jobs} ${concurrency} ${perKey} ${rounds}`);
           const answer = await dialogue.answer();
           if (round >= 0) results.getOrInsert(`${who} ${ROLES[i]}`, []).push(answer);
         }
@@ -83,11 +92,12 @@ async function compare({ bundles, quick, progress }: Context, syncs: boolean): P
         (results.get(`${who} ${role}`) ?? []).map((r) => r[key]);
       const ratio = (key: keyof QueueRound): Pick<Figure, "value" | "range"> =>
         summaryOf(of(OURS, key).map((value, round) => value / (of("BullMQ", key)[round] as number)));
-      const what = `${role}, ${concurrency} at a time`;
+      const what = `${role}, ${concurrency} at a time${keys}`;
       for (const { who } of sides)
         figures.push({ section, what, who, unit: "µs/job", more: false, ...summaryOf(of(who, "cpuUs")) });
       const own = { section, who: OURS, unit: "×" };
-      figures.push({ ...own, what: `${what}: CPU time`, more: false, target, ...ratio("cpuUs") });
+      const goal = target === undefined ? { target: MERGING_TARGETS[role], required: false } : { target };
+      figures.push({ ...own, what: `${what}: CPU time`, more: false, ...goal, ...ratio("cpuUs") });
       figures.push({
         ...own,
         what: `${what}: rate`,
