@@ -1,9 +1,7 @@
-import type { Codec } from "../codec.ts";
+import type { Codec, CompressionName } from "../codec.ts";
 import { CodecUnavailableError, wrongSize } from "../compression/errors.ts";
-import { lz4Compress, lz4Decompress } from "../compression/lz4-block.ts";
 import { onDemand } from "../compression/on-demand.ts";
 import { platformCodec } from "../compression/platform-codec.ts";
-import { snappyCompress, snappyDecompress } from "../compression/snappy-block.ts";
 import { ZSTD_LEVEL, zstdEncoder } from "../compression/zstd-encoder.ts";
 import { joined } from "../kit/joined.ts";
 import { createWebEncryption } from "./web-encryption.ts";
@@ -63,22 +61,36 @@ async function loadZstd(): Promise<(bytes: Uint8Array) => Uint8Array> {
   return (bytes) => zstd.compress(bytes, ZSTD_LEVEL);
 }
 
+/** Loads a part of a compression type for its first use. */
+function later<Arguments extends unknown[]>(
+  type: CompressionName,
+  load: () => Promise<(...all: Arguments) => Uint8Array>,
+): (...all: Arguments) => Uint8Array | Promise<Uint8Array> {
+  return onDemand(load, (cause) => new CodecUnavailableError(type, cause));
+}
+
 /**
  * Creates the codec for browsers. Uses the compression streams of the platform, JavaScript, and, to compress with ZSTD,
  * WebAssembly.
  */
 export function createWebCodec(): Codec {
+  const lz4 = (): Promise<typeof import("../compression/lz4-block.ts")> => import("../compression/lz4-block.ts");
+  const snappy = (): Promise<typeof import("../compression/snappy-block.ts")> =>
+    import("../compression/snappy-block.ts");
   return platformCodec({
     encryption: createWebEncryption(),
     zlib: { compress: deflate, decompress: inflate },
     zstd: {
       compress: zstdEncoder(loadZstd),
-      decompress: onDemand(
-        async () => (await import("../compression/zstd-frame.ts")).zstdDecompress,
-        (cause) => new CodecUnavailableError("ZSTD", cause),
-      ),
+      decompress: later("ZSTD", async () => (await import("../compression/zstd-frame.ts")).zstdDecompress),
     },
-    lz4: { compress: lz4Compress, decompress: lz4Decompress },
-    snappy: { compress: snappyCompress, decompress: snappyDecompress },
+    lz4: {
+      compress: later("LZ4", async () => (await lz4()).lz4Compress),
+      decompress: later("LZ4", async () => (await lz4()).lz4Decompress),
+    },
+    snappy: {
+      compress: later("SNAPPY", async () => (await snappy()).snappyCompress),
+      decompress: later("SNAPPY", async () => (await snappy()).snappyDecompress),
+    },
   });
 }

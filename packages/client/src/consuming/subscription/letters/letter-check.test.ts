@@ -3,7 +3,8 @@ import { PUBLIC_GATEWAY_MARK } from "@pulsewire/protocol/letters";
 import { createSeededRandom } from "@pulsewire/runtime";
 import { expect, it } from "vitest";
 import { PulsarError, TimeoutError } from "../../../errors/errors.ts";
-import { checkLetterTopic, findLetterTopic } from "./letter-check.ts";
+import { checkLetterTopic } from "./letter-check.ts";
+import { findLetterTopic } from "./letter-topic.ts";
 
 const DEAD = "persistent://public/default/dead";
 const NAMES = Object.fromEntries(Object.entries(CommandType).map(([name, type]) => [type, name]));

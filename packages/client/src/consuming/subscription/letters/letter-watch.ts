@@ -1,10 +1,12 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../../context/client-context.ts";
 import { isMissingTopic, type PulsarError, textOf, toPulsarError } from "../../../errors/errors.ts";
+import { loaded } from "../../../kit/loaded.ts";
 import type { StallReport } from "../../../observability/stalls.ts";
 import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts";
 import { negativeAckDelayMs } from "../../options/redelivery-backoff.ts";
-import { checkLetterTopic, keeperAdvice, type Obstacle } from "./letter-check.ts";
+import type { Obstacle } from "./letter-check.ts";
+import { keeperAdvice } from "./letter-topic.ts";
 
 /** Time in ms until a check: at the start, so that messages go first; after an obstacle; and while the topic is missing. */
 const CHECK_MS = { first: 1000, again: 60_000, missing: 20_000 };
@@ -94,11 +96,14 @@ export class LetterWatch {
   }
 
   /** Resolves with `undefined` if the cluster gives no answer. */
-  #ask(): Promise<Obstacle | "missing" | "usable" | undefined> {
-    return checkLetterTopic(this.#context, this.#topic, this.#keeper).catch((error: unknown) => {
+  async #ask(): Promise<Obstacle | "missing" | "usable" | undefined> {
+    try {
+      const { checkLetterTopic } = await loaded(this.#context.runtime, import("./letter-check.ts"));
+      return await checkLetterTopic(this.#context, this.#topic, this.#keeper);
+    } catch (error) {
       this.#context.logger.debug(`${this.#topic}: cannot check whether it takes letters: ${textOf(error)}`);
       return undefined;
-    });
+    }
   }
 
   async #check(): Promise<void> {

@@ -8,7 +8,7 @@ import type { ResolvedConsumerOptions } from "../../options/consumer-options.ts"
 import { deadLetterTopicOf } from "../../options/letter-options.ts";
 import type { PartitionConsumer } from "../../partition/partition-consumer.ts";
 import type { ConsumedPartition } from "../../partition/wire/partition-scope.ts";
-import { findLetterTopic } from "../letters/letter-check.ts";
+import { findLetterTopic } from "../letters/letter-topic.ts";
 import { findPartitions } from "./consumed-topics.ts";
 import type { ConsumerPartitions } from "./consumer-partitions.ts";
 
