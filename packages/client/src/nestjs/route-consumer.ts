@@ -1,6 +1,6 @@
+import { resolveCloseOptions } from "../consuming/options/close-options.ts";
 import type { Consumer } from "../consuming/options/consumer.ts";
 import type { HandlerContext } from "../consuming/options/run-options.ts";
-import type { SubscriptionConsumer } from "../consuming/subscription-consumer.ts";
 import { AlreadyClosedError } from "../errors/errors.ts";
 import { ErrorReport } from "../kit/error-report.ts";
 import type { Message } from "../messages/message.ts";
@@ -42,7 +42,7 @@ export class RouteConsumer {
 
   /** The time in ms in which the running jobs of a queue end or reach their limit. 0 without such jobs. */
   get drainMs(): number {
-    return (this.#consumer as Partial<SubscriptionConsumer>).handlers?.drainMs?.() ?? 0;
+    return resolveCloseOptions({ drain: true }, 0, [{ handlers: Reflect.get(this.#consumer, "handlers") }]).timeoutMs;
   }
 
   /** Calls the handlers until the consumer is closed. */

@@ -1,9 +1,8 @@
 import { LETTER } from "@pulsewire/protocol/letters";
 import type { ClientContext } from "../../../context/client-context.ts";
-import { FinalError } from "../../../errors/final-error.ts";
-import { findInCauses, unavailableIn, waitOf } from "../../../errors/outage.ts";
+import { waitOf } from "../../../errors/outage.ts";
 import { PostponeError } from "../../../errors/postpone-error.ts";
-import { UnavailableError } from "../../../errors/unavailable-error.ts";
+import { requestIn } from "../../../errors/postpone-request.ts";
 import type { ReceivedMessage } from "../../partition/entries/received-message.ts";
 import type { Loan } from "../loans/loan.ts";
 import { ownDelayMs } from "../outages/aside-messages.ts";
@@ -14,14 +13,6 @@ const DELAY_MS_MIN = 1000;
 const STALL_FROM = 10;
 /** Time in ms after its delay in which the job of a stall has probably gone to another worker. */
 const STALL_GRACE_MS = 60_000;
-
-/** Returns the outermost of our own errors among an error and its causes, if it puts off its job. */
-export function requestIn(thrown: unknown): PostponeError | UnavailableError | undefined {
-  const found = findInCauses(thrown, (error) =>
-    error instanceof PostponeError || error instanceof FinalError ? error : unavailableIn(error),
-  );
-  return found instanceof PostponeError || found instanceof UnavailableError ? found : undefined;
-}
 
 /** Counts how often the jobs of one worker are put off in a row, and reports those that never get anywhere. */
 export class Postponing {
