@@ -73,5 +73,6 @@ async function openRemover(queue: QueueAccess, state: JobState): Promise<Consume
     consumerName: REMOVING_CONSUMER,
     receiverQueueSize: 0,
     ackReceiptEnabled: true,
+    acknowledgmentGroupTimeMs: 1,
   });
 }
