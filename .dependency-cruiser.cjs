@@ -204,7 +204,7 @@ module.exports = {
       from: { path: "^packages/(console|workbench)/src", pathNot: tests },
       // These helpers for bytes and text use no port, and give the same results as on the command line.
       to: {
-        path: "^(protocol/(?!src/(letters|position|reserved-names|rest-paths|topic-name)\\.ts$)|packages/(server|runtime|simulator)/)",
+        path: "^(protocol/(?!src/(letters|position|queues|reserved-names|rest-paths|topic-name)\\.ts$)|packages/(server|runtime|simulator)/)",
         pathNot: "/kit/(base64|decode-text|hex|joined|nearest-name|units)\\.ts$",
       },
     },

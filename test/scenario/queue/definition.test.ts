@@ -87,6 +87,18 @@ describe("defineQueue", () => {
     expect(await matched("jobs-.*s-STARTS")).toEqual([MARKS]);
   });
 
+  it("gives its subscription to no plain consumer, and takes no letters of one", async () => {
+    const { t, jobs } = await startQueue();
+    const plain = { topic: "orders", subscription: "s", type: "Shared", retryEnable: true };
+    const refused = [
+      [{ topic: jobs, subscription: "workers" }, "call subscribe(queue)"],
+      [{ topics: ["orders", jobs], subscription: "workers", type: "Shared" }, "call subscribe(queue)"],
+      [{ ...plain, deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic: jobs } }, "cannot be a queue"],
+      [{ ...plain, deadLetterPolicy: { maxRedeliverCount: 1, retryLetterTopic: jobs } }, "cannot be a queue"],
+    ];
+    for (const [options, text] of refused) await expect(t.client.subscribe(options)).rejects.toThrow(text);
+  });
+
   it("closes the reader and the producer of its marks with the worker", async () => {
     const { t, work } = await startQueue();
     await (await work()).worker.close();

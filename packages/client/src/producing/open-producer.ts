@@ -26,7 +26,7 @@ export async function openProducer(
   // Only a page that sends jobs loads their code.
   const topics =
     asked.jobWindowMs !== undefined
-      ? (await loaded(context.runtime, import("../queue/queue-topics.ts"))).QueueTopics
+      ? (await loaded(context.runtime, import("./queue-topics.ts"))).QueueTopics
       : TopicPartitions;
   // An automatic schema adapts to the topic's schema.
   const adapts = asked.schema?.bind !== undefined;

@@ -1,13 +1,15 @@
+export type Code<Arguments extends unknown[]> = (...all: Arguments) => Uint8Array | Promise<Uint8Array>;
+
 /**
- * Loads code for its first use. Calls return promises until it is loaded, and bytes afterwards. After a failure, the next
+ * Loads code for its first use. Calls return promises until it is loaded, and its own results afterwards. After a failure, the next
  * call loads it again, because a page may have been offline.
  */
 export function onDemand<Arguments extends unknown[]>(
-  load: () => Promise<(...all: Arguments) => Uint8Array>,
+  load: () => Promise<Code<Arguments>>,
   errorOf: (cause: unknown) => Error,
-): (...all: Arguments) => Uint8Array | Promise<Uint8Array> {
-  let loaded: ((...all: Arguments) => Uint8Array) | undefined;
-  let loading: Promise<(...all: Arguments) => Uint8Array> | undefined;
+): Code<Arguments> {
+  let loaded: Code<Arguments> | undefined;
+  let loading: Promise<Code<Arguments>> | undefined;
   return (...all) => {
     if (loaded !== undefined) return loaded(...all);
     loading ??= load().then(

@@ -1,6 +1,6 @@
 import { RETURNED } from "@pulsewire/protocol/letters";
 import type { ReceivedMessage } from "../../consuming/partition/entries/received-message.ts";
-import { jobIdOf } from "../../queue/job-id.ts";
+import { jobIdOf } from "../../queue/stored-job-id.ts";
 import type { Cluster } from "../inspection/cluster.ts";
 import {
   type CursorPlace,

@@ -1,6 +1,6 @@
 import { QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
 import { PulsarError } from "../../errors/errors.ts";
-import type { ParsedJobId } from "../../queue/job-id.ts";
+import type { ParsedJobId } from "../../messages/job-id.ts";
 import { parseTopic } from "../inspection/topic-name.ts";
 import { type Letter, nameOf } from "../letters/letter.ts";
 import { type Returning, returnLetters } from "../letters/return-letters.ts";

@@ -1,5 +1,5 @@
 import { QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
-import type { ParsedJobId } from "../../queue/job-id.ts";
+import type { ParsedJobId } from "../../messages/job-id.ts";
 import { cursorOf, entryStates, ledgerSizes, type Position } from "../inspection/positions.ts";
 import { ifExists } from "../inspection/requests.ts";
 import type { Letter } from "../letters/letter.ts";

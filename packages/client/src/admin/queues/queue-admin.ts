@@ -1,9 +1,9 @@
 import { InvalidConfigurationError, PulsarError, TimeoutError } from "../../errors/errors.ts";
+import { type ParsedJobId, parseJobId } from "../../messages/job-id.ts";
 import type { MessageId } from "../../messages/message-id.ts";
 import { describe } from "../../options/check-options.ts";
-import { type ParsedJobId, parseJobId } from "../../queue/job-id.ts";
+import { isQueue } from "../../producing/options/queue-key.ts";
 import type { QueueDefinition } from "../../queue/queue-definition.ts";
-import { isQueue } from "../../queue/queue-link.ts";
 import { UsageError } from "../inspection/usage-error.ts";
 import { UnconfirmedError } from "../letters/acknowledging.ts";
 import { statusOf } from "./counts.ts";

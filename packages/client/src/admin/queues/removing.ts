@@ -1,8 +1,8 @@
 import { LONG_DELAY_MS, QUEUE_SUBSCRIPTION, REMOVING_CONSUMER } from "@pulsewire/protocol/queues";
 import type { Consumer } from "../../consuming/options/consumer.ts";
 import { PulsarError } from "../../errors/errors.ts";
+import type { ParsedJobId } from "../../messages/job-id.ts";
 import type { MessageId } from "../../messages/message-id.ts";
-import type { ParsedJobId } from "../../queue/job-id.ts";
 import { acknowledgeEntries } from "../letters/acknowledging.ts";
 import type { FailedJobs } from "./failed-jobs.ts";
 import { findJob } from "./finding.ts";

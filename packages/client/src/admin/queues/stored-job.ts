@@ -1,8 +1,9 @@
 import { LETTER } from "@pulsewire/protocol/letters";
 import type { ReceivedMessage } from "../../consuming/partition/entries/received-message.ts";
 import { PulsarError, reasonOf, SchemaError } from "../../errors/errors.ts";
+import { jobIdAt, type ParsedJobId, parseJobId } from "../../messages/job-id.ts";
 import type { Message } from "../../messages/message.ts";
-import { jobIdAt, jobIdOf, type ParsedJobId, parseJobId } from "../../queue/job-id.ts";
+import { jobIdOf } from "../../queue/stored-job-id.ts";
 import { comparePositions } from "../inspection/positions.ts";
 import { gapOf, MessageFields, type ReadMessage, type Undecoded } from "../inspection/read-message.ts";
 import type { JobState, QueueJob } from "./job-states.ts";

@@ -10,7 +10,7 @@ export type ProducerCryptoFailureAction = "FAIL" | "SEND";
 export interface ProducerPayloadOptions {
   /**
    * How entries are compressed. Unencrypted ones below 1 KiB are sent as they are. To send with ZSTD, a browser page
-   * downloads 190 KB. It loads the code for LZ4 and SNAPPY at their first use too. A consumer accepts messages of up to
+   * downloads 190 KB. It loads the code for each type at its first use. A consumer accepts messages of up to
    * 256 MiB after decompression. Default `NONE`.
    */
   compressionType?: CompressionName;

@@ -1,6 +1,6 @@
 import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { duration, optionalFunction } from "../../options/check-options.ts";
-import type { QueueOptions } from "../queue-options.ts";
+import type { TopicSetup } from "../../options/topic-setup.ts";
 
 export interface MergeOptions {
   readonly mergeBy: (job: never) => string | undefined;
@@ -8,7 +8,11 @@ export interface MergeOptions {
 }
 
 /** Throws `InvalidConfigurationError` for an invalid option. */
-export function resolveMerging<T, R>({ mergeBy, mergeWindowMs, setup }: QueueOptions<T, R>): MergeOptions | undefined {
+export function resolveMerging(
+  mergeBy: MergeOptions["mergeBy"] | undefined,
+  mergeWindowMs: number | undefined,
+  setup: TopicSetup | undefined,
+): MergeOptions | undefined {
   optionalFunction("mergeBy", mergeBy);
   const windowMs = duration("mergeWindowMs", mergeWindowMs, 0);
   if (mergeBy === undefined && windowMs > 0) throw new InvalidConfigurationError("mergeWindowMs needs mergeBy");

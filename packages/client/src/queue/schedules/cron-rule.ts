@@ -1,7 +1,7 @@
 import { Cron } from "croner";
 import { reasonOf } from "../../errors/errors.ts";
 import { describe } from "../../options/check-options.ts";
-import type { Rule } from "./rule.ts";
+import type { Rule } from "./schedule-options.ts";
 
 /** Returns the rule of a cron expression. Throws an error that says what is wrong with the expression or the zone. */
 export function cronRule(expression: string, timeZone: string): Rule {

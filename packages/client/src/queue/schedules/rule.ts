@@ -1,14 +1,6 @@
 import type { ClientRuntime } from "@pulsewire/runtime";
 import { loaded } from "../../kit/loaded.ts";
-import { type NamedSchedule, scheduleError } from "./schedule-options.ts";
-
-/** The times at which a schedule fires, in ms since 1970. */
-export interface Rule {
-  /** Differs between two rules with other ticks. */
-  readonly text: string;
-  /** Returns the first tick after a time, or `Infinity` if there is none. */
-  next(after: number): number;
-}
+import { type NamedSchedule, type Rule, scheduleError } from "./schedule-options.ts";
 
 /** Rejects with `InvalidConfigurationError` for a wrong expression or zone. */
 export async function ruleOf(

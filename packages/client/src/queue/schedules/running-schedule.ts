@@ -4,9 +4,8 @@ import type { WorkerControl } from "../../consuming/consumer-engine.ts";
 import type { ClientContext } from "../../context/client-context.ts";
 import { PulsarError } from "../../errors/errors.ts";
 import { PostponedJob } from "./postponed-job.ts";
-import type { Rule } from "./rule.ts";
 import { ScheduleMemory } from "./schedule-memory.ts";
-import type { NamedSchedule } from "./schedule-options.ts";
+import type { NamedSchedule, Rule } from "./schedule-options.ts";
 import { type QueueAccess, TickWriter } from "./tick-writer.ts";
 
 /** Time in ms for which a worker leaves a tick to the one that has stored the previous job. It waits up to twice as long. */

@@ -1,7 +1,7 @@
 import { SCHEDULE_KEY_PREFIX } from "@pulsewire/protocol/queues";
 import type { QueueRecords } from "../queue-records.ts";
 import { parseRecord } from "./parse-record.ts";
-import type { Rule } from "./rule.ts";
+import type { Rule } from "./schedule-options.ts";
 
 /** What the workers share of a schedule. Times are in ms since 1970. */
 interface ScheduleRecord {

@@ -57,6 +57,14 @@ export type Schedule<T = Uint8Array> = CronSchedule<T> | IntervalSchedule<T>;
 
 export type NamedSchedule = Readonly<Schedule<unknown>> & { readonly name: string };
 
+/** The times at which a schedule fires, in ms since 1970. */
+export interface Rule {
+  /** Differs between two rules with other ticks. */
+  readonly text: string;
+  /** Returns the first tick after a time, or `Infinity` if there is none. */
+  next(after: number): number;
+}
+
 const EVERY_MS_MIN = 1000;
 /** A name is part of a producer's name and of a record's key, which must have no space. */
 const NAME = /^[\w.:-]{1,100}$/;

@@ -3,9 +3,9 @@ import type { Clock, Timer } from "@pulsewire/runtime";
 import type { JobObserver, WorkerControl } from "../../consuming/consumer-engine.ts";
 import type { ReceivedMessage } from "../../consuming/partition/entries/received-message.ts";
 import type { PostponedJob } from "./postponed-job.ts";
-import { type Rule, ruleOf } from "./rule.ts";
+import { ruleOf } from "./rule.ts";
 import { RunningSchedule } from "./running-schedule.ts";
-import type { NamedSchedule } from "./schedule-options.ts";
+import type { NamedSchedule, Rule } from "./schedule-options.ts";
 import type { QueueAccess } from "./tick-writer.ts";
 
 /** Time in ms between two looks at the wall clock, which can jump while a timer waits. */

@@ -7,8 +7,9 @@ import { resolveProducerOptions } from "../../producing/options/producer-options
 import { producerOptionsOf, type TopicDefinition } from "../../producing/options/topic-definition.ts";
 import type { TopicProducer } from "../../producing/topic-producer.ts";
 import type { QueueRecords } from "../queue-records.ts";
-import { latestTick, type Rule } from "./rule.ts";
+import { latestTick } from "./rule.ts";
 import type { ScheduleMemory } from "./schedule-memory.ts";
+import type { Rule } from "./schedule-options.ts";
 import { messageOfJob, type NamedSchedule, type ScheduleTick } from "./schedule-options.ts";
 
 /** What the schedules of one worker share. */

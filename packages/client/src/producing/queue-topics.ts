@@ -4,16 +4,16 @@ import type { Disconnection } from "../connection/disconnection.ts";
 import type { ClientContext } from "../context/client-context.ts";
 import { STALLED_MS, within } from "../context/deadline.ts";
 import { AlreadyClosedError, type PulsarError, toPulsarError } from "../errors/errors.ts";
+import { jobIdAt } from "../messages/job-id.ts";
 import type { MessageId } from "../messages/message-id.ts";
 import { keepData, type ProducerMessage } from "../messages/producer-message.ts";
 import type { ProducerStatsRecorder } from "../observability/producer-stats.ts";
-import type { OnId, ResolvedProducerOptions } from "../producing/options/producer-options.ts";
-import { leavesIdsToClient } from "../producing/options/setup-rules.ts";
-import type { OwnSchema } from "../producing/partition/message-schemas.ts";
-import type { PartitionSends, ProducerPartitions } from "../producing/producer-partitions.ts";
-import { SendLine } from "../producing/send-line.ts";
-import { TopicPartitions } from "../producing/topic-partitions.ts";
-import { jobIdAt } from "./job-id.ts";
+import type { OnId, ResolvedProducerOptions } from "./options/producer-options.ts";
+import { leavesIdsToClient } from "./options/setup-rules.ts";
+import type { OwnSchema } from "./partition/message-schemas.ts";
+import type { PartitionSends, ProducerPartitions } from "./producer-partitions.ts";
+import { SendLine } from "./send-line.ts";
+import { TopicPartitions } from "./topic-partitions.ts";
 
 /** Time in ms after which a sender tries again to use a topic that was refused. */
 const AGAIN_MS = 60_000;

@@ -1,9 +1,7 @@
 // A job's id is `<stamp>-<ledger>-<entry>`. The stamp alone identifies the job: positions start again in another cluster, and
 // the broker's answer to a repeated send has none. The position only tells where to look.
 import { murmur3Hash } from "@pulsewire/protocol";
-import { LETTER } from "@pulsewire/protocol/letters";
-import type { ReceivedMessage } from "../consuming/partition/entries/received-message.ts";
-import type { ChunkPlace } from "../messages/message-id.ts";
+import type { ChunkPlace } from "./message-id.ts";
 
 const ID = /^([0-9a-z]{15,})(?:-(\d+)-(\d+))?$/;
 
@@ -27,16 +25,6 @@ export function jobIdAt(
   const sender = murmur3Hash(`${producerName} ${sequenceId} ${batchIndex}`);
   const stamp = publishTime.toString(36).padStart(9, "0") + sender.toString(36).padStart(6, "0");
   return ledgerId < 0 || entryId < 0 ? stamp : `${stamp}-${ledgerId}-${entryId}`;
-}
-
-/**
- * Returns the id of a stored job. A letter without an id counts as a new job, and passes its own id on.
- *
- * @param isLetter Whether the message is in the retry or dead-letter topic. A new job can have the properties of another one.
- */
-export function jobIdOf(message: ReceivedMessage, isLetter: boolean = message.entry.owner.isRetryTopic): string {
-  const stored = isLetter ? message.properties[LETTER.jobId] : undefined;
-  return stored !== undefined && ID.test(stored) ? stored : jobIdAt(message, message.entry.metadata);
 }
 
 /** Returns the parts of a job's id, or `undefined` for another text. Two ids with one stamp name the same job. */
