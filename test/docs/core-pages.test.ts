@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 const read = (path) => readFileSync(new URL(`../../docs/${path}`, import.meta.url), "utf8");
 
 const CORE =
-  "PulsarClient defineTopic defineSubscription defineQueue jsonSchema FinalError UnavailableError startTestCluster";
+  "PulsarClient defineTopic defineSubscription defineQueue jsonSchema FinalError UnavailableError PostponeError QueueAdmin PulsarAdmin startTestCluster";
 const OTHER_METHODS = /\.(create(Producer|Reader|TableView)|newTransaction|receive|runBatches)\(|messageListener/g;
 
 /** Returns the values and methods outside the core that the code of a page uses. */

@@ -195,7 +195,7 @@ it("search lists a guide first for the words that people know from other systems
   const answers = {
     DLQ: "/guides/services#dead-letters-dlq",
     CA: "/guides/connecting#tls-and-ca-certificates",
-    cron: "/guides/job-queues#what-pulsar-lacks",
+    cron: "/guides/job-queues#run-jobs-on-a-schedule-cron",
     BullMQ: "/guides/job-queues#coming-from-bullmq-or-kafkajs",
     TLS: "/guides/connecting#tls-and-ca-certificates",
     monorepo: "/guides/local-development#in-a-monorepo",
@@ -239,7 +239,7 @@ it("search lists a fitting section among the first five", async () => {
     "pulsar+ssl": "/guides/connecting#tls-and-ca-certificates",
     "deploy to production": "/guides/deploying#deploying-to-production",
     retry: "/guides/consuming#retry-a-failed-message",
-    "every night": "/guides/job-queues#what-pulsar-lacks",
+    "every night": "/guides/job-queues#run-jobs-on-a-schedule-cron",
     "crash loop": "/guides/troubleshooting#a-message-causes-a-crash-loop",
     "out of memory": "/guides/troubleshooting#out-of-memory",
   };
