@@ -11,6 +11,7 @@ import { runScalableSeed, type ScalableSeedResult } from "./scalable/run-scalabl
 import { type SeedOptions, type SeedResult, stackOf } from "./seed-runner.ts";
 import { runStorageSeed, type StorageSeedResult } from "./storage/run-storage-seed.ts";
 import { Totals } from "./totals.ts";
+import { namesOf } from "./workers/queue/queue-features.ts";
 import { runWorkerSeed, type WorkerSeedResult } from "./workers/run-worker-seed.ts";
 
 /** Uncaught errors. They count as failures of the seed that was running. */
@@ -62,6 +63,7 @@ function describeScalable({ plan, events, sent, delivered, changes, segments }: 
 function describeWorkers({ plan, events, workers, attempts, deadLetters }: WorkerSeedResult): string {
   return [
     `${plan.queue ? `queue, ${plan.queue.profile}` : plan.profile}${plan.trouble === undefined ? "" : ` (${plan.trouble})`}, ${plan.type}, ${workers} workers with ${[...new Set(plan.ways)].join(" and ")}`,
+    ...(plan.features ? namesOf(plan.features) : []),
     ...(plan.blocking ? [`blocks of ${plan.blocking.blockMs} ms`] : []),
     `${plan.jobs} jobs, ${attempts} attempts, ${deadLetters} dead letters, ${events} events`,
   ].join(", ");

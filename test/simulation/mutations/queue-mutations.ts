@@ -2,9 +2,19 @@ import type { Mutation } from "./mutation.ts";
 
 const SLOTS = "consuming/engine/queue/slots.ts";
 const GUARD = "consuming/engine/queue/crash-guard.ts";
+const POSTPONING = "consuming/engine/queue/postponing.ts";
+const REMOVING = "admin/queues/removing.ts";
+const SCHEDULE = "queue/schedules/running-schedule.ts";
+const TICKS = "queue/schedules/tick-writer.ts";
+const MERGING = "queue/merging/merging.ts";
+const COVERS = "queue/merging/covers.ts";
 
-function defect(name: string, breaks: string, [file, from, to]: readonly [string, string, string]): Mutation {
-  const edits = [{ file: `packages/client/src/${file}`, from, to }];
+function defect(
+  name: string,
+  breaks: string,
+  ...changes: (readonly [file: string, from: string, to: string])[]
+): Mutation {
+  const edits = changes.map(([file, from, to]) => ({ file: `packages/client/src/${file}`, from, to }));
   return { name: `queues: ${name}`, breaks, of: "queues", seedsMax: 300, edits };
 }
 
@@ -71,5 +81,120 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
     "consuming/engine/queue/job-handlers.ts",
     "this.#slots.limitMs > 0 && this.running > 0",
     "false",
+  ]),
+  defect("shorten a postponement", "a job that is put off returns before its time", [
+    POSTPONING,
+    "Math.max(askedMs, DELAY_MS_MIN)",
+    "DELAY_MS_MIN",
+  ]),
+  defect("count a postponement", "a job that is put off loses an attempt", [
+    "consuming/engine/queue/job-states.ts",
+    'this.loans.endAttempt(loan, "returned");',
+    'this.loans.endAttempt(loan, "returned"); loan.failures++;',
+  ]),
+  defect("pause for a job that was put off", "one job stops its worker again and again", [
+    "consuming/engine/outages/outage-gate.ts",
+    "!(isPutOff || this.#aside.isAlone(loan))",
+    "!this.#aside.isAlone(loan)",
+  ]),
+  defect("keep a delay of a minute", "a long delay stays in the queue's topic", [
+    "queue/queue-topics.ts",
+    "delayMs >= LONG_DELAY_MS",
+    "delayMs > LONG_DELAY_MS",
+  ]),
+  defect("rename a retried job", "a job has another id in its second attempt", [
+    "queue/open-worker.ts",
+    "properties[LETTER.jobId] = jobIdOf(message);",
+    "",
+  ]),
+  defect("miss a pause", "a running worker goes on in a paused queue", [
+    "queue/queue-pause.ts",
+    "key === PAUSE_KEY && update()",
+    "key === PAUSE_KEY && !records.isPaused && update()",
+  ]),
+  defect("start before the pause is known", "a new worker starts jobs of a paused queue", [
+    "queue/queue-pause.ts",
+    "worker.hold(records.isPaused !== false);",
+    "worker.hold(records.isPaused === true && records.isAvailable && worker.isStarting);",
+  ]),
+  defect("remove no delayed job", "a removed job starts", [
+    REMOVING,
+    "if (found.length === 0) continue;",
+    'if (found.length === 0 || state === "delayed") continue;',
+  ]),
+  defect("clear no retries", "a cleared job starts", [
+    REMOVING,
+    "else if (await queue.subscriptionIn(state))",
+    'else if (state === "delayed" && (await queue.subscriptionIn(state)))',
+  ]),
+  defect("clear reminders", "clearing the waiting jobs removes long delays", [
+    REMOVING,
+    "!isReminder && batchIndex <= 0",
+    "batchIndex <= 0",
+  ]),
+  defect("remove all retries", "removing one job takes others along", [
+    REMOVING,
+    'if (state !== "retrying") return true;',
+    'await queue.admin.subscriptions.skipAll(queue.topics.retrying, QUEUE_SUBSCRIPTION); if (state !== "retrying") return true;',
+  ]),
+  defect("count delayed jobs twice", "the states add up to more than the jobs", [
+    "admin/queues/counts.ts",
+    "const waiting = unheldIn(own);",
+    "const waiting = unheldIn(own) + unheldIn(delayed);",
+  ]),
+  defect(
+    "forget the latest tick",
+    "a tick gets several jobs",
+    [TICKS, "sequenceId: time, ", ""],
+    [
+      "queue/schedules/schedule-memory.ts",
+      "if (this.#record !== undefined) this.onStored(this.#record.tick, this.#record.sentAt);",
+      "",
+    ],
+  ),
+  defect("skip overdue ticks", "the spans of a schedule have a gap", [
+    TICKS,
+    "previousTime: memory.latest.tick || undefined",
+    "previousTime: memory.latest.tick ? time - (this.#rule.next(time) - time) : undefined",
+  ]),
+  defect("wait for another worker's tick", "a schedule stops with the worker that has stored its latest job", [
+    SCHEDULE,
+    "const YIELD_MS = 200;",
+    "const YIELD_MS = 20_000;",
+  ]),
+  defect("tick behind a backlog", "ticks pile up behind slow jobs", [
+    SCHEDULE,
+    "this.#worker.hasReached(this.#memory.latest.sentAt) &&",
+    "",
+  ]),
+  defect("tick behind a postponed job", "ticks pile up behind a job that is put off", [
+    "queue/schedules/postponed-job.ts",
+    "return this.#record?.until ?? 0;",
+    "return 0;",
+  ]),
+  defect("let a failed call cover", "duplicates are dropped although no call has succeeded", [
+    MERGING,
+    'how === "succeeded" ? own?.cover : undefined',
+    "own?.cover",
+  ]),
+  defect("cover later jobs", "a job is dropped for a call that began before it was stored", [
+    COVERS,
+    "return wasStored && (",
+    "return (",
+  ]),
+  defect("cover jobs that are not due", "a delayed job merges into a call before its window", [
+    COVERS,
+    "(metadata.deliverAtTime ?? 0) - this.#windowMs <= time",
+    "true",
+  ]),
+  defect("merge ticks", "the job of a schedule is dropped", [
+    MERGING,
+    "if (SCHEDULE_PROPERTY in message.properties) return undefined;",
+    "",
+  ]),
+  defect("keep expired bids", "the bids of crashed workers stay for ever", [
+    MERGING,
+    "if (!this.#candidates.has(record)) this.#withdraw(record);",
+    "void record;",
   ]),
 ];

@@ -71,6 +71,11 @@ class ArrivalWatch {
       const returnsKey = subscriptionType === "Key_Shared" && ordered && kinds.some(usesTransaction);
       if (returnsKey && this.#worker.drain === undefined) this.#lose(body.consumerId, "leaves");
       this.#consumers.delete(body.consumerId);
+    } else if (type === CommandType.ACK && this.#world.plan.queue && this.#consumers.has(body.consumerId)) {
+      for (const id of body.messageId ?? []) {
+        const copy = this.#worker.copies.get(entryName(id))?.at(-1);
+        if (copy !== undefined) copy.acknowledgedMs ??= this.#world.nowMs;
+      }
     } else if (type === CommandType.REDELIVER_UNACKNOWLEDGED_MESSAGES) {
       const entries = body.messageIds?.map(entryName).join(" ") || "everything";
       this.#world.simulation.trace.note(this.#worker.name, `requests ${entries}`);
@@ -99,7 +104,8 @@ class ArrivalWatch {
       const parsed = plan.queue && bytes && parseEntry(bytes);
       const dueMs = parsed?.metadata.deliverAtTime && parsed.metadata.deliverAtTime - epochMs;
       const jobId = parsed && Number.parseInt(Buffer.from(parsed.payload).toString(), 10);
-      copies.push({ arrivedMs: nowMs, attachment: consumer.attachment, redeliveryCount, dueMs, jobId });
+      const { attachment, topic } = consumer;
+      copies.push({ arrivedMs: nowMs, attachment, topic, redeliveryCount, dueMs, jobId });
       this.#worker.copies.set(entry, copies);
     }
   }

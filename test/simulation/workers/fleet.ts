@@ -25,6 +25,11 @@ export class Fleet {
     return [...this.#workers].map(({ record }) => record.name);
   }
 
+  /** The number of workers that have subscribed, and have not begun to stop. */
+  get size(): number {
+    return this.#running.filter(({ record }) => record.joinedMs < NEVER).length;
+  }
+
   get blockedKeys(): string[] {
     return this.#clientWorkers.flatMap((worker) => worker.health.blockedKeys?.map(({ key }) => key) ?? []);
   }
@@ -57,7 +62,7 @@ export class Fleet {
 
   /** Applies a fault to a random worker that has no other one. */
   async disturb(random: Random, fault: (worker: Worker) => Promise<void>): Promise<void> {
-    const free = [...this.#workers].filter((worker) => !this.#busy.has(worker) && worker.record.stoppedMs === NEVER);
+    const free = this.#running.filter((worker) => !this.#busy.has(worker));
     if (free.length === 0) return;
     const worker = pick(random, free);
     this.#busy.add(worker);
@@ -74,6 +79,16 @@ export class Fleet {
     });
   }
 
+  /** Replaces all workers, as a deployment does. */
+  async redeploy(): Promise<void> {
+    const replacing = this.#running.map(async (worker) => {
+      worker.record.stoppedMs = this.#world.nowMs;
+      await worker.stop("drain");
+      this.#remove(worker);
+    });
+    await Promise.all(replacing);
+  }
+
   async drain(): Promise<void> {
     await Promise.all([...this.#workers].map((worker) => worker.stop("drain")));
   }
@@ -87,6 +102,10 @@ export class Fleet {
   #remove(worker: Worker): void {
     this.#workers.delete(worker);
     if (this.#workers.size < this.#world.plan.workers) this.grow();
+  }
+
+  get #running(): Worker[] {
+    return [...this.#workers].filter(({ record }) => record.stoppedMs === NEVER);
   }
 
   get #clientWorkers(): ClientWorker[] {

@@ -1,8 +1,16 @@
 import assert from "node:assert";
-import { FinalError, type Message, type PulsarError, type Transaction } from "@pulsewire/client";
+import {
+  FinalError,
+  type Message,
+  PostponeError,
+  type PulsarError,
+  type Transaction,
+  UnavailableError,
+} from "@pulsewire/client";
 import type { Clock } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../packages/client/src/coordinators/coordinated-transaction.ts";
 import { sleep } from "../producing.ts";
+import type { PutOff } from "./queue/queue-features.ts";
 import type { Trouble } from "./trouble.ts";
 import {
   type Attempt,
@@ -123,11 +131,14 @@ export class JobHandler {
   async #handle(task: Task, workMs: number, results?: Results): Promise<void> {
     const attempt = this.#start(task);
     const { job } = attempt;
-    const earlier = job.attempts.length - 1;
+    const calls = job.attempts.length - 1;
+    const putOff = job.putOffs?.[calls];
+    const earlier = calls - (job.putOffs?.slice(0, calls).filter(Boolean).length ?? 0);
     try {
       if (workMs > 0) await sleep(this.#clock, workMs);
       const fails = this.#fails(job, earlier);
       if (this.#world.outages > 0) await this.#fail(attempt, "throw", task);
+      else if (putOff !== undefined) this.#putOff(attempt, putOff);
       else if (fails) await this.#fail(attempt, job.kinds[earlier % job.kinds.length] as FailureKind, task);
       else if (results !== undefined) await this.#writeIn(results, attempt);
       else await this.#succeed(attempt, task);
@@ -246,6 +257,13 @@ export class JobHandler {
       await transaction.commit();
     } else if (!settlesItself(this.#worker.way)) await task.acknowledge();
     attempt.outcome = "success";
+  }
+
+  #putOff(attempt: Attempt, putOff: PutOff): never {
+    const { error, retryAfterMs } = putOff;
+    attempt.outcome = "put off";
+    attempt.putOff = putOff;
+    throw new (error === "PostponeError" ? PostponeError : UnavailableError)(`job ${attempt.job.id}`, { retryAfterMs });
   }
 
   async #fail(attempt: Attempt, kind: FailureKind, task: Task): Promise<void> {

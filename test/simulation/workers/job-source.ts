@@ -33,11 +33,13 @@ export class JobSource {
     if (world.plan.queue) {
       const queue = queueOf(world.plan);
       const foreign = await client.createProducer({ topic: TOPIC, ...producerOptionsOf(world.plan) });
-      return new JobSource(world, ({ id, isBatched, delayMs }) =>
-        isBatched
-          ? foreign.send({ data: payloadOf(id, payloadBytes) })
-          : client.send(queue, payloadOf(id, payloadBytes), delayMs ? { deliverAfterMs: delayMs } : {}),
-      );
+      return new JobSource(world, async (job) => {
+        const { id, isBatched, delayMs } = job;
+        if (isBatched) return foreign.send({ data: payloadOf(id, payloadBytes) });
+        const sent = await client.send(queue, payloadOf(id, payloadBytes), delayMs ? { deliverAfterMs: delayMs } : {});
+        job.receipt = { jobId: sent.jobId, isDuplicate: sent.isDuplicate };
+        return sent;
+      });
     }
     if (defined) {
       const jobs = definitionOf(world);
@@ -132,7 +134,7 @@ export async function collectLetters(world: WorkerWorld, client: PulsarClient): 
       const encrypted = letter.encryptionContext !== undefined;
       // Publish times are rounded down to whole ms.
       const atMs = letter.publishTime + 1 - world.epochMs;
-      if (!seen.has(id)) job?.letters.push({ atMs, encrypted, properties: letter.properties });
+      if (!seen.has(id)) job?.letters.push({ atMs, seenMs: world.nowMs, encrypted, properties: letter.properties });
       seen.add(id);
       return consumer.acknowledge(letter);
     },

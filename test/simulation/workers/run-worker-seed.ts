@@ -3,7 +3,7 @@ import type { Random } from "@pulsewire/runtime";
 import { FaultInjector } from "../fault-injector.ts";
 import type { PlannedStorage } from "../plan.ts";
 import { sleep } from "../producing.ts";
-import { KEEP_ALL, readLog } from "../read-log.ts";
+import { KEEP_ALL } from "../read-log.ts";
 import { playSeed, type SeedOptions, type SeedResult } from "../seed-runner.ts";
 import { type SimulatedClusterOptions, startSimulatedCluster } from "../simulated-cluster.ts";
 import { TransientTopics } from "../transient-topics.ts";
@@ -12,9 +12,12 @@ import { checkWorkers } from "./checkers/check-workers.ts";
 import { Fleet } from "./fleet.ts";
 import { collectLetters, JobSource } from "./job-source.ts";
 import { dueJobs, openJobs, poisonJobs } from "./job-states.ts";
-import { drawQueueJobs, drawQueuePlan, MARKS_TOPIC, runsQueue } from "./queue/queue-plan.ts";
+import { featuresOf, withFeatures, withJobFeatures } from "./queue/queue-features.ts";
+import { QueueInspector } from "./queue/queue-inspector.ts";
+import { QueueOperator } from "./queue/queue-operator.ts";
+import { drawQueueJobs, drawQueuePlan, MARKS_TOPIC, runsQueue, topicsOf } from "./queue/queue-plan.ts";
 import { type WorkerFaultContext, workerFaultsOf } from "./worker-faults.ts";
-import { createHistory, type Incident, NEVER } from "./worker-history.ts";
+import { type Attempt, createHistory, type Incident, NEVER } from "./worker-history.ts";
 import {
   DEAD_TOPIC,
   delayMsMax,
@@ -58,13 +61,20 @@ export function runWorkerSeed(options: WorkerSeedOptions): Promise<WorkerSeedRes
   const { seed, onLine, isQueue = runsQueue(seed), storage } = options;
   return playSeed(options, {
     stream: "worker plan",
-    drawPlan: (random) =>
-      withBlocking(isQueue ? drawQueuePlan(random, storage) : drawWorkerPlan(random), seed, random.fork("blocking")),
+    drawPlan(random) {
+      const drawn = isQueue ? drawQueuePlan(random, storage) : drawWorkerPlan(random);
+      const plan = withBlocking(drawn, seed, random.fork("blocking"));
+      return isQueue ? withFeatures(plan, random.fork("features")) : plan;
+    },
     async start(plan, random) {
       const disks = plan.queue?.onDisks ? { disks: random.fork("bookie disks") } : {};
       const simulated = await startSimulatedCluster({ seed, ...clusterOf(plan), ...disks, trace: { onLine } });
       const jobs = (isQueue ? drawQueueJobs : drawJobs)(random.fork("jobs"), plan);
-      const history = createHistory(plan, withBlockers(jobs, plan, random.fork("blockers")));
+      const planned = withBlockers(jobs, plan, random.fork("blockers"));
+      const history = createHistory(
+        plan,
+        isQueue ? withJobFeatures(planned, plan, random.fork("job features")) : planned,
+      );
       const run = new WorkerRun(new WorkerWorld(simulated, history), random.fork("faults"));
       return {
         simulation: simulated.simulation,
@@ -119,7 +129,10 @@ class WorkerRun {
       serviceUrl: world.simulated.cluster.adminUrl,
       runtime: world.runtimeFor("operator"),
     });
-    this.#topics = [...partitionsOf(world.plan), ...(world.plan.retryEnable ? [retryTopicOf(world.plan)] : [])];
+    const { plan } = world;
+    this.#topics = plan.queue
+      ? [...topicsOf(plan).values()]
+      : [...partitionsOf(plan), ...(plan.retryEnable ? [retryTopicOf(plan)] : [])];
   }
 
   async go(durationMs: number): Promise<void> {
@@ -140,18 +153,45 @@ class WorkerRun {
     }
     const sendingMs = troubleMs === undefined ? durationMs : troubleMs + AFTERMATH_MS;
     const sending = source.sendRest(sendingMs);
+    const operator = plan.queue && new QueueOperator(this.#world, this.#admin);
+    const operating = operator?.operate(this.#random.fork("operations"), durationMs);
     if (plan.faults.length > 0) await this.#disturb(durationMs);
+    if (operating) this.faults = { ...this.faults, ...(await simulation.finish(operating, durationMs + 300_000)) };
     if (troubling !== undefined) await simulation.finish(troubling, sendingMs);
     if (plan.trouble === "dead-letter topic") await simulation.finish(this.#createDeadLetterTopic());
     await simulation.finish(sending, sendingMs + 300_000);
     simulation.trace.note("run", "settling");
     if (poisonJobs(this.#world.history).length > 0) await this.#settleBesidePoison();
-    await this.#settle();
-    monitor?.cancel();
-    await simulation.finish(this.#fleet.drain());
-    if (plan.queue)
-      this.#world.history.markWrites = (await readLog(simulation, simulated.client("marks"), MARKS_TOPIC)).length;
+    if (operator !== undefined) await this.#endQueue(operator);
+    else {
+      await this.#settle();
+      monitor?.cancel();
+      await simulation.finish(this.#fleet.drain());
+    }
     await simulated.close();
+  }
+
+  /** Removes the schedules, waits for the jobs and the bids, and then counts and reads what is left. */
+  async #endQueue(operator: QueueOperator): Promise<void> {
+    const { simulation, plan, history, nowMs } = this.#world;
+    const { scheduleSeconds, mergeKeys } = featuresOf(plan);
+    const inspector = new QueueInspector(this.#world);
+    if (scheduleSeconds.length > 0) {
+      history.queue.schedulesEndMs = nowMs;
+      await simulation.finish(this.#fleet.redeploy(), 300_000);
+    }
+    // The backlog can be empty while a call runs, because its job is removed or has succeeded in another worker.
+    const isRunning = ({ endMs, worker }: Attempt): boolean => endMs === NEVER && worker.killedMs === NEVER;
+    await this.#whileProgressing(async () => (await this.#backlog()) + history.attempts.filter(isRunning).length);
+    await this.#settle();
+    if (mergeKeys > 0) await this.#whileProgressing(() => inspector.readRecords());
+    const isEmpty = history.left?.backlog === 0;
+    const counts = isEmpty ? { waiting: 0, running: 0, delayed: 0, retrying: 0 } : {};
+    await simulation.finish(operator.count({ ...counts, workers: this.#fleet.size }));
+    await simulation.finish(this.#fleet.drain());
+    await inspector.readJobs();
+    await inspector.readRecords();
+    if (isEmpty) await simulation.finish(operator.countNewJobs());
   }
 
   async #createTopic(): Promise<void> {
@@ -161,8 +201,11 @@ class WorkerRun {
     await (partitions > 0 ? topics.createPartitioned(TOPIC, partitions) : topics.create(TOPIC));
     await subscriptions.create(TOPIC, subscriptionOf(plan), "earliest");
     if (!plan.queue) return;
-    for (const topic of [retryTopicOf(plan), MARKS_TOPIC]) await topics.create(topic);
-    await subscriptions.create(retryTopicOf(plan), subscriptionOf(plan), "earliest");
+    for (const topic of this.#topics.slice(1)) {
+      await topics.create(topic);
+      await subscriptions.create(topic, subscriptionOf(plan), "earliest");
+    }
+    await topics.create(MARKS_TOPIC);
     // The threshold is lower than that of `pulsewire apply`, so that short runs have a compaction too.
     await topics.setPolicy(MARKS_TOPIC, "compactionThreshold", 1_000);
     await topics.setPolicy(MARKS_TOPIC, "deduplicationEnabled", false);

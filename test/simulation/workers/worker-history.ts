@@ -1,4 +1,6 @@
 import type { Stall, StallKind, Transaction } from "@pulsewire/client";
+import type { PutOff } from "./queue/queue-features.ts";
+import { createQueueHistory, type QueueHistory } from "./queue/queue-history.ts";
 import type { FailureKind, JobPlan, Way, WorkerPlan } from "./worker-plan.ts";
 
 /** The time of an event that has not happened. All times are virtual ms since the start. */
@@ -16,6 +18,8 @@ export interface Attachment {
 export interface Copy {
   readonly arrivedMs: number;
   readonly attachment: Attachment;
+  /** The local name of its topic. */
+  readonly topic?: string;
   readonly redeliveryCount: number;
   /** The time before which it must not start, if it has one. */
   readonly dueMs?: number | undefined;
@@ -23,6 +27,8 @@ export interface Copy {
   readonly jobId?: number | undefined;
   /** When the worker asked the broker to take it back. */
   returnedMs?: number;
+  /** When the worker of a queue acknowledged it. */
+  acknowledgedMs?: number;
 }
 
 /** One request that acknowledges messages in a transaction. */
@@ -58,6 +64,8 @@ export interface WorkerRecord {
   stoppedMs: number;
   /** When its process ended without a further byte. */
   killedMs: number;
+  /** When its process started. */
+  readonly createdMs: number;
   /** When it had subscribed. */
   joinedMs: number;
   /** When it first met the trouble of the plan. */
@@ -127,7 +135,9 @@ export interface Attempt {
   readonly startMs: number;
   readonly startedInDrain: boolean;
   /** What the context of `run` has said. */
-  readonly told?: { readonly attempt: number; readonly isLastAttempt: boolean } | undefined;
+  readonly told?: { readonly attempt: number; readonly isLastAttempt: boolean; readonly jobId: string } | undefined;
+  /** Set if its outcome is `put off`. */
+  putOff?: PutOff;
   endMs: number;
   /** The time for which earlier calls of its turn block the event loop, so that it really starts that much later. */
   readonly blockedMs?: number;
@@ -141,17 +151,21 @@ export interface Attempt {
    * `unconfirmed` means that the write has succeeded, but the acknowledgement or the commit has not. `interrupted` means
    * that the cluster was unavailable, has let the transaction expire, or has taken the message back before the planned failure.
    */
-  outcome: "running" | "success" | "unconfirmed" | "interrupted" | FailureKind;
+  outcome: "running" | "success" | "unconfirmed" | "interrupted" | "put off" | FailureKind;
 }
 
 export interface Job extends JobPlan {
   sentMs: number;
   storedMs: number;
   entry: string;
+  /** What the send to a queue has returned. */
+  receipt?: { readonly jobId: string; readonly isDuplicate: boolean };
   readonly attempts: Attempt[];
   readonly calls: Call[];
   readonly letters: {
     readonly atMs: number;
+    /** When the application received it. */
+    readonly seenMs: number;
     readonly encrypted: boolean;
     readonly properties: Readonly<Record<string, string>>;
   }[];
@@ -184,7 +198,8 @@ export interface Removal {
 /** What the application and its operator have seen. */
 export interface WorkerHistory {
   readonly plan: WorkerPlan;
-  readonly jobs: readonly Job[];
+  /** By their ids. The jobs of schedules follow the planned ones. */
+  readonly jobs: Job[];
   readonly workers: WorkerRecord[];
   /** In the order of their starts. */
   readonly attempts: Attempt[];
@@ -196,8 +211,8 @@ export interface WorkerHistory {
   faultsEndMs?: number;
   /** The trouble of the plan, once it has begun. */
   trouble?: Incident;
-  /** Number of messages in the topic with which a queue counts crashes. */
-  markWrites?: number;
+  /** Stays empty without a queue. */
+  readonly queue: QueueHistory;
   /** The jobs that made no progress beside poison messages, and the keys that `health()` named at that time. */
   stall?: { readonly atMs: number; readonly jobs: readonly Job[]; readonly blockedKeys: readonly string[] };
   /** What the brokers, the receiver queues and `health()` contain at the end. */
@@ -205,17 +220,14 @@ export interface WorkerHistory {
 }
 
 export function createHistory(plan: WorkerPlan, planned: readonly JobPlan[]): WorkerHistory {
-  const jobs = planned.map((job) => ({
-    ...job,
-    sentMs: NEVER,
-    storedMs: NEVER,
-    entry: "",
-    attempts: [],
-    calls: [],
-    letters: [],
-    results: 0,
-  }));
-  return { plan, jobs, workers: [], attempts: [], database: new Map(), incidents: [], removals: [] };
+  const jobs = planned.map(jobOf);
+  const queue = createQueueHistory();
+  return { plan, jobs, workers: [], attempts: [], database: new Map(), incidents: [], removals: [], queue };
+}
+
+/** Returns a job that has not been sent. */
+export function jobOf(job: JobPlan): Job {
+  return { ...job, sentMs: NEVER, storedMs: NEVER, entry: "", attempts: [], calls: [], letters: [], results: 0 };
 }
 
 /** Returns whether an incident keeps the process of a worker from running. */

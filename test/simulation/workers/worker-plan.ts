@@ -1,6 +1,8 @@
 import type { SubscriptionType } from "@pulsewire/client";
 import type { Random } from "@pulsewire/runtime";
 import { pick } from "../pick.ts";
+import type { PutOff, QueueFeatures } from "./queue/queue-features.ts";
+import type { Tick } from "./queue/queue-history.ts";
 
 export const TOPIC = "persistent://public/default/jobs";
 export const RETRY_TOPIC = "persistent://public/default/retries";
@@ -132,6 +134,8 @@ export interface WorkerPlan {
   probeTimeoutMs?: number | undefined;
   /** Set if the application uses `defineQueue`. `ackTimeoutMs` is then its `handlerTimeoutMs`. */
   queue?: QueueChoices;
+  /** Set together with `queue`. */
+  features?: QueueFeatures;
   /** Set if some jobs block the event loop of their worker. */
   blocking?: BlockingChoices;
 }
@@ -172,11 +176,17 @@ export interface JobPlan {
   readonly workMs: number;
   /** Whether each call that writes it then blocks the event loop. */
   readonly blocks?: boolean;
-  // Only the jobs of a queue have these three.
+  // Only the jobs of a queue have the rest.
   readonly delayMs?: number;
   readonly isBatched?: boolean;
   /** Whether it crashes its worker after `workMs`. */
   readonly crashes?: boolean;
+  /** How each of its first calls puts it off, if it does. */
+  readonly putOffs?: readonly (PutOff | undefined)[] | undefined;
+  /** Set if it can merge with other jobs. */
+  readonly mergeKey?: string | undefined;
+  /** Set if a schedule has made it. */
+  readonly tick?: Tick;
 }
 
 /** The number of failures of a poison message. */

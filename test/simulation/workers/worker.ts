@@ -33,6 +33,7 @@ export abstract class Worker {
       frozenMs: NEVER,
       stoppedMs: NEVER,
       killedMs: NEVER,
+      createdMs: world.nowMs,
       joinedMs: NEVER,
       troubledMs: NEVER,
       servedMs: NEVER,

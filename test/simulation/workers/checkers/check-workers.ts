@@ -1,6 +1,12 @@
 import type { AllowanceCounter } from "../../allowance-counter.ts";
 import { optionsLine } from "../../plan-lines.ts";
 import {
+  noOtherJobDisappears,
+  pauseHoldsWorkers,
+  removedJobsDoNotStart,
+  statusAddsUp,
+} from "../queue/admin-checkers.ts";
+import {
   attemptsRiseByOne,
   drainWaitsForJobs,
   longCallsAreQuiet,
@@ -8,7 +14,17 @@ import {
   runningJobIsNotStarted,
 } from "../queue/call-checkers.ts";
 import { crashesAreCounted, marksAreFew, onlyCrashesCount } from "../queue/crash-checkers.ts";
-import { freeSlotsGetJobs, jobsDoNotBounce, noJobWaitsInWorker, topicsTakeTurns } from "../queue/slot-checkers.ts";
+import { jobsKeepTheirId, longDelaysLeaveTheQueue } from "../queue/job-checkers.ts";
+import { eachJobGetsACall, noBidStays, onlyCoveredJobsAreDropped } from "../queue/merge-checkers.ts";
+import { putOffJobsWait } from "../queue/postponing-checkers.ts";
+import { ticksAreNotMissed, ticksAreStoredOnce, ticksDoNotPileUp } from "../queue/schedule-checkers.ts";
+import {
+  freeSlotsGetJobs,
+  jobsDoNotBounce,
+  noJobStopsOthers,
+  noJobWaitsInWorker,
+  topicsTakeTurns,
+} from "../queue/slot-checkers.ts";
 import type { WorkerHistory } from "../worker-history.ts";
 import { blockingJobsStopRepeating, onlyStandstillsAreBlamed } from "./blocking-checkers.ts";
 import { drainFinishes, drainStartsNothing, successIsFinal } from "./drain-checkers.ts";
@@ -111,13 +127,30 @@ const OF_QUEUES: Readonly<Record<string, Checker>> = {
   drainWaitsForJobs,
   blockingJobsStopRepeating,
   onlyStandstillsAreBlamed,
+  putOffJobsWait,
+  noJobStopsOthers,
+  jobsKeepTheirId,
+  pauseHoldsWorkers,
+};
+
+const AT_THE_END_OF_QUEUES: Readonly<Record<string, Checker>> = {
+  everyJobEnds,
+  nothingIsLeft,
+  longDelaysLeaveTheQueue,
+  removedJobsDoNotStart,
+  noOtherJobDisappears,
+  statusAddsUp,
+  ticksAreStoredOnce,
+  ticksAreNotMissed,
+  ticksDoNotPileUp,
+  eachJobGetsACall,
+  onlyCoveredJobsAreDropped,
+  noBidStays,
 };
 
 /** Returns the first violation of each checker with its timeline, followed by the plan if the run has failed. */
 export function checkWorkers(history: WorkerHistory, isSettled: boolean, counter: AllowanceCounter): string[] {
-  const [atAnyTime, atTheEnd] = history.plan.queue
-    ? [OF_QUEUES, { everyJobEnds, nothingIsLeft }]
-    : [AT_ANY_TIME, AT_THE_END];
+  const [atAnyTime, atTheEnd] = history.plan.queue ? [OF_QUEUES, AT_THE_END_OF_QUEUES] : [AT_ANY_TIME, AT_THE_END];
   const checkers: Readonly<Record<string, Checker>> = isSettled ? { ...atAnyTime, ...atTheEnd } : atAnyTime;
   const failures = Object.entries(checkers).flatMap(([name, checker]) => {
     const [first, ...others] = counter.judge((allows) => checker(history, allows));
@@ -129,7 +162,7 @@ export function checkWorkers(history: WorkerHistory, isSettled: boolean, counter
   return failures.length > 0 || !isSettled
     ? [
         ...failures,
-        `plan ${optionsLine({ ...history.plan, ...history.plan.queue, ...history.plan.blocking, queue: undefined, blocking: undefined })}`,
+        `plan ${optionsLine({ ...history.plan, ...history.plan.queue, ...history.plan.features, ...history.plan.blocking, queue: undefined, features: undefined, blocking: undefined })}`,
       ]
     : [];
 }

@@ -52,8 +52,10 @@ export function mayRepeat(history: WorkerHistory, { job, startMs }: Attempt): bo
   return happened(history, "disruption", firstArrivalMs(job), startMs);
 }
 
+const NO_FAILURES = new Set<Attempt["outcome"]>(["success", "running", "unconfirmed", "interrupted", "put off"]);
+
 export function hasFailed({ outcome }: Attempt): boolean {
-  return outcome !== "success" && outcome !== "running" && outcome !== "unconfirmed" && outcome !== "interrupted";
+  return !NO_FAILURES.has(outcome);
 }
 
 export function hasTimedOut({ ackTimeoutMs }: WorkerPlan, { startMs, endMs, outcome }: Attempt): boolean {

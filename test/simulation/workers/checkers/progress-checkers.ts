@@ -8,10 +8,10 @@ import { keepsSplitBatches, waitsForJoiner } from "./version-limits.ts";
 /** Number of entries of each partition that can be on the wire beyond the memory limit. */
 const ENTRIES_ON_WIRE = 4;
 
-/** Every job ends written, as a dead letter, or removed by the operator. */
+/** Every job ends written, as a dead letter, or removed by the operator. `eachJobGetsACall` judges those that merge. */
 export function* everyJobEnds(history: WorkerHistory): Iterable<Violation> {
   for (const job of openJobs(history))
-    yield { text: `job ${job.id} is neither written nor a dead letter`, jobs: [job] };
+    if (job.mergeKey === undefined) yield { text: `job ${job.id} is neither written nor a dead letter`, jobs: [job] };
 }
 
 /** The backlog and the receiver queues end empty. */

@@ -35,11 +35,23 @@ function* arrivalsOf({ workers }: WorkerHistory, jobs: readonly Job[]): Iterable
   }
 }
 
-function linesOf({ id, key, entry, failures, commits, blocks, sentMs, attempts, calls, letters }: Job): Line[] {
+function linesOf({
+  id,
+  key,
+  mergeKey = key,
+  entry,
+  failures,
+  commits,
+  blocks,
+  sentMs,
+  attempts,
+  calls,
+  letters,
+}: Job): Line[] {
   return [
     [
       sentMs,
-      `job ${id} of ${key} is sent as ${entry}; planned failures: ${failures}${commits ? ", commits" : ""}${blocks ? ", blocks" : ""}`,
+      `job ${id} of ${mergeKey} is sent as ${entry}; planned failures: ${failures}${commits ? ", commits" : ""}${blocks ? ", blocks" : ""}`,
     ],
     ...attempts.map((attempt): Line => [attempt.startMs, textOf(attempt)]),
     ...calls
@@ -54,7 +66,8 @@ function linesOf({ id, key, entry, failures, commits, blocks, sentMs, attempts, 
   ];
 }
 
-function textOf({ worker, job, retries, outcome, endMs }: Attempt): string {
+function textOf({ worker, job, retries, outcome, putOff, endMs }: Attempt): string {
   const source = retries > 0 ? ` from retry letter ${retries}` : "";
-  return `${worker.name} (${worker.way}) starts job ${job.id}${source}: ${outcome}, ends ${timeOf(endMs)}`;
+  const how = putOff ? ` by ${putOff.error} for ${putOff.retryAfterMs} ms` : "";
+  return `${worker.name} (${worker.way}) starts job ${job.id}${source}: ${outcome}${how}, ends ${timeOf(endMs)}`;
 }

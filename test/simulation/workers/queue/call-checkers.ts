@@ -3,13 +3,9 @@ import { ACKNOWLEDGING_MS, isFinal, mayRepeat, type Violation, violationBy } fro
 import { isInRepeatedBatch } from "../checkers/version-limits.ts";
 import { type Attempt, type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
 import { attemptsMax } from "../worker-plan.ts";
-import { attemptsOf, freedMs, isDisturbed, isFailure } from "./queue-evidence.ts";
+import { attemptsOf, freedMs, isDisturbed, isFailure, numberOf, ROUNDING_MS } from "./queue-evidence.ts";
+import { delayMsOf } from "./queue-features.ts";
 import { retryDelayMs } from "./queue-plan.ts";
-
-/** Dates are whole ms, and each of two clocks rounds. */
-const ROUNDING_MS = 2;
-
-const numberOf = ({ told }: Attempt): number => told?.attempt ?? 0;
 
 /** Returns the failures of a job's attempt with this number up to a time. */
 function failuresOf({ attempts }: Job, number: number, untilMs: number): Attempt[] {
@@ -44,7 +40,8 @@ export function* noJobStartsEarly(history: WorkerHistory): Iterable<Violation> {
     const { job, startMs, retries } = one;
     // A negative acknowledgement takes effect at the end of the call too.
     const failedMs = Math.min(...failuresOf(job, retries, startMs).map(freedMs));
-    const dueMs = retries === 0 ? job.sentMs + (job.delayMs ?? 0) : failedMs + retryDelayMs(history.plan, retries);
+    const dueMs =
+      retries === 0 ? job.sentMs + delayMsOf(history.plan, job) : failedMs + retryDelayMs(history.plan, retries);
     if (startMs < dueMs - ROUNDING_MS) yield violationBy(one, `instead of ${dueMs.toFixed(0)} ms`);
   }
 }
@@ -71,8 +68,13 @@ export function* longCallsAreQuiet(history: WorkerHistory): Iterable<Violation> 
     const hasCause = history.incidents.some(
       ({ what }) => what === `${name} closes` || what === `${name} pauses its consumer`,
     );
+    const isExpected = (text: string): boolean =>
+      text.includes("crashed in") ||
+      (text.includes("the queue is paused") && history.queue.pauses.length > 0) ||
+      (/unavailable|the outage has ended/i.test(text) &&
+        attempts.some(({ putOff }) => putOff?.error === "UnavailableError"));
     for (const text of hasCause ? [] : warnings)
-      if (!text.includes("crashed in")) yield { text: `${name} logs "${text}"`, jobs: [] };
+      if (!isExpected(text)) yield { text: `${name} logs "${text}"`, jobs: [] };
   }
 }
 

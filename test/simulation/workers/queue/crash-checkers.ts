@@ -61,7 +61,7 @@ export function* onlyCrashesCount(history: WorkerHistory, allows: Allows): Itera
 }
 
 /** The writes that count crashes depend on the workers and their time, and not on the number of jobs. */
-export function* marksAreFew({ plan, workers, markWrites = 0 }: WorkerHistory): Iterable<Violation> {
+export function* marksAreFew({ plan, workers, queue: { markWrites } }: WorkerHistory): Iterable<Violation> {
   let marksMax = 0;
   for (const { name, joinedMs, killedMs } of workers) {
     if (joinedMs < NEVER) marksMax += BURST + concurrencyOf(plan, name) + (2 * (killedMs - joinedMs)) / REFILL_MS;

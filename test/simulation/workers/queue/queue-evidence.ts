@@ -7,7 +7,12 @@ import {
   type WorkerHistory,
   type WorkerRecord,
 } from "../worker-history.ts";
+import type { Pause } from "./queue-history.ts";
 
+/** Dates are whole ms, and each of two clocks rounds. */
+export const ROUNDING_MS = 2;
+/** The range of the time in ms for which a job is put off, unless its error asks for longer. */
+const PUT_OFF_MS = { min: 1_000, max: 60_000 };
 /** Time in ms in which clients are back after a fault, besides a pause that can be as long as the fault was. */
 const RECONNECTING_MS = 2_000;
 /** The same for faults after which a request or a connection has to time out first. */
@@ -37,6 +42,37 @@ export function freedMs({ endMs, call, worker }: Attempt): number {
 export function isFailure(attempt: Attempt): boolean {
   const { endMs, call, worker } = attempt;
   return (hasFailed(attempt) && endMs < NEVER) || call.expiresMs <= Math.min(endMs, worker.killedMs);
+}
+
+export const numberOf = ({ told }: Attempt): number => told?.attempt ?? 0;
+
+/** Returns whether an attempt has put off its job within its time limit. */
+export const isPutOff = (attempt: Attempt): boolean => attempt.putOff !== undefined && !isFailure(attempt);
+
+export const putOffMsMin = ({ putOff }: Attempt): number => Math.max(PUT_OFF_MS.min, putOff?.retryAfterMs ?? 0);
+
+/** Only a `PostponeError` sets the exact time. Otherwise, it doubles each time that the job is put off. */
+export function putOffMsMax(attempt: Attempt): number {
+  const { putOff, job } = attempt;
+  if (putOff?.error === "PostponeError" && putOff.retryAfterMs !== undefined) return putOffMsMin(attempt);
+  const times = job.attempts.slice(0, job.attempts.indexOf(attempt)).filter(isPutOff).length;
+  return Math.max(putOffMsMin(attempt), Math.min(PUT_OFF_MS.max, PUT_OFF_MS.min * 2 ** times));
+}
+
+/** Returns whether one message of a job has had two calls up to an attempt, so that the job can exist twice. */
+export function isForked(attempt: Attempt): boolean {
+  const { attempts } = attempt.job;
+  const entries = attempts.slice(0, attempts.indexOf(attempt) + 1).map(({ entry }) => entry);
+  return new Set(entries).size < entries.length;
+}
+
+/** Returns the pause of the queue that a worker has to know of at a time, if there is one. */
+export function knownPauseAt(history: WorkerHistory, worker: WorkerRecord, atMs: number): Pause | undefined {
+  const pause = history.queue.pauses.find(({ storedMs, resumingMs }) => storedMs <= atMs && atMs < resumingMs);
+  if (pause === undefined || worker.createdMs >= pause.storedMs) return pause;
+  for (let ms = pause.storedMs; ms + ACKNOWLEDGING_MS < atMs; ms += ACKNOWLEDGING_MS)
+    if (!isDisturbed(history, ms, ms)) return pause;
+  return undefined;
 }
 
 export const isBatch = ({ jobId }: Copy): boolean => Number.isNaN(jobId);

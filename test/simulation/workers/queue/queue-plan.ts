@@ -1,4 +1,5 @@
-import { defineQueue, type QueueDefinition } from "@pulsewire/client";
+import { defineQueue, type QueueDefinition, type Schedule } from "@pulsewire/client";
+import type { JobState } from "@pulsewire/client/admin";
 import type { Random } from "@pulsewire/runtime";
 import { pick } from "../../pick.ts";
 import type { PlannedStorage } from "../../plan.ts";
@@ -11,9 +12,11 @@ import {
   type JobPlan,
   QUEUE_FAULTS,
   type QueueChoices,
+  retryTopicOf,
   TOPIC,
   type WorkerPlan,
 } from "../worker-plan.ts";
+import { featuresOf, mergeKeyOf } from "./queue-features.ts";
 
 export const MARKS_TOPIC: string = `${TOPIC}-workers-STARTS`;
 
@@ -24,8 +27,20 @@ export const runsQueue = (seed: number): boolean => seed >= 10_000 && seed % 4 =
 export const retryDelayMs = (plan: WorkerPlan, attempt: number): number =>
   Math.min(delayMsMin(plan) * 2 ** (attempt - 1), delayMsMax(plan));
 
-export function queueOf(plan: WorkerPlan): QueueDefinition {
+/** Returns the topics from which the workers take jobs, by the state of these jobs. */
+export function topicsOf(plan: WorkerPlan): Map<JobState, string> {
+  const topics = new Map<JobState, string>([["waiting", TOPIC]]);
+  if (!featuresOf(plan).lacksDelayedTopic) topics.set("delayed", `${TOPIC}-workers-DELAYED`);
+  return topics.set("retrying", retryTopicOf(plan));
+}
+
+export function queueOf(plan: WorkerPlan, schedules: Record<string, Schedule> = {}): QueueDefinition {
+  const { mergeKeys, mergeWindowMs } = featuresOf(plan);
+  const mergeBy = (job: Uint8Array): string | undefined =>
+    mergeKeyOf(plan, Number.parseInt(Buffer.from(job).toString(), 10));
   return defineQueue(TOPIC, {
+    ...(mergeKeys > 0 && { mergeBy, mergeWindowMs }),
+    schedules,
     attempts: attemptsMax(plan),
     retryBackoff: (retries) => retryDelayMs(plan, retries + 1),
     handlerTimeoutMs: plan.ackTimeoutMs as number,

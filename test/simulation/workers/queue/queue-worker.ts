@@ -4,6 +4,7 @@ import { ClientWorker } from "../client-worker.ts";
 import { type Attempt, NEVER } from "../worker-history.ts";
 import type { WorkerWorld } from "../worker-world.ts";
 import { concurrencyOf, queueOf } from "./queue-plan.ts";
+import { schedulesOf } from "./schedules.ts";
 
 /** A worker of a queue. Its process exits once it has closed, whatever its handlers still do. */
 export class QueueWorker extends ClientWorker {
@@ -33,9 +34,11 @@ export class QueueWorker extends ClientWorker {
 
   protected override async consume(): Promise<void> {
     const { plan } = this.world;
-    this.consumer = await this.join(() => this.client.subscribe(queueOf(plan)));
-    await this.consumer.run(
-      (message, { attempt, isLastAttempt }) => this.#handle(message, { attempt, isLastAttempt }),
+    const queue = queueOf(plan, schedulesOf(this.world, this.record));
+    const consumer = await this.join(() => this.client.subscribe(queue));
+    this.consumer = consumer;
+    await consumer.run(
+      (message, { attempt, isLastAttempt, jobId = "" }) => this.#handle(message, { attempt, isLastAttempt, jobId }),
       {
         concurrency: concurrencyOf(plan, this.record.name),
       },
