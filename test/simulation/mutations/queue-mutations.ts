@@ -98,7 +98,7 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
     "!this.#aside.isAlone(loan)",
   ]),
   defect("keep a delay of a minute", "a long delay stays in the queue's topic", [
-    "queue/queue-topics.ts",
+    "producing/queue-topics.ts",
     "delayMs >= LONG_DELAY_MS",
     "delayMs > LONG_DELAY_MS",
   ]),
