@@ -97,10 +97,10 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
     "!(isPutOff || this.#aside.isAlone(loan))",
     "!this.#aside.isAlone(loan)",
   ]),
-  defect("keep a delay of a minute", "a long delay stays in the queue's topic", [
+  defect("choose the topic before the window", "a long delay stays in the queue's topic", [
     "producing/queue-topics.ts",
-    "delayMs >= LONG_DELAY_MS",
-    "delayMs > LONG_DELAY_MS",
+    "!this.#hasLongDelay(message)",
+    "!this.#hasLongDelay(given)",
   ]),
   defect("rename a retried job", "a job has another id in its second attempt", [
     "queue/open-worker.ts",

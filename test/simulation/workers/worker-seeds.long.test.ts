@@ -11,8 +11,8 @@ test.each(firstOf(SEEDS, 6))("seed %d gives the same run twice with a fleet of w
   expect(again).toEqual(first);
 });
 
-/** Crashing jobs, kills during drains, unloads, mixed faults, turns, and a busy worker. */
-const QUEUE_SEEDS = [20, 9, 4, 12, 143, 6];
+/** Crashing jobs, kills during drains, unloads, mixed faults, turns, a busy worker, cron, and most features together. */
+const QUEUE_SEEDS = [20, 9, 4, 12, 143, 6, 22, 170];
 
 test.each(firstOf(QUEUE_SEEDS, 4))("seed %d gives the same run twice with a queue", async (seed) => {
   const first = await runWorkerSeed({ seed, seconds: 10, isQueue: true });

@@ -37,6 +37,7 @@ export function withFeatures(plan: WorkerPlan, random: Random): WorkerPlan {
   const draw = <T>(none: T, choices: readonly T[]): T => (random.float() < share ? pick(random, choices) : none);
   const longShare = random.float() < 0.7 ? draw(0, [0.1, 0.5]) : 0;
   const mergeKeys = draw(0, [1, 3, 10]);
+  const longWindowsMs = longShare > 0 ? [LONG_DELAY_MS, LONG_DELAY_MS] : [2_000, 0];
   const features: QueueFeatures = {
     putOffErrors: draw([], [["PostponeError"], ["UnavailableError"], ["PostponeError", "UnavailableError"]]),
     longShare,
@@ -46,7 +47,7 @@ export function withFeatures(plan: WorkerPlan, random: Random): WorkerPlan {
     ),
     scheduleSeconds: draw([], [[1], [3], [1, 2], [5, 3]]),
     mergeKeys,
-    mergeWindowMs: mergeKeys > 0 ? pick(random, [0, 0, 500, 2_000, longShare > 0 ? LONG_DELAY_MS : 0]) : 0,
+    mergeWindowMs: mergeKeys > 0 ? pick(random, [0, 0, 500, ...longWindowsMs]) : 0,
   };
   return { ...plan, features };
 }
