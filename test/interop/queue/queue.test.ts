@@ -214,7 +214,7 @@ describe("a worker on 4.2.4 with authorization", () => {
       { flags: ["--admin-url", adminUrl, "--tls-trust-cert-path", caFile, "--token-file", token] },
       module,
     );
-    for (const ending of ["", "-workers-RETRY", "-workers-DLQ"])
+    for (const ending of ["", "-workers-DELAYED", "-workers-RETRY", "-workers-DLQ"])
       await admin.topics.grant(`${namespace}/jobs${ending}`, "service", ["produce", "consume"]);
     if (rights.length > 0) await admin.topics.grant(`${namespace}/jobs-workers-STARTS`, "service", rights);
     const { jobs } = await import(pathToFileURL(module).href);
