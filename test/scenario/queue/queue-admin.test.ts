@@ -3,7 +3,7 @@ import { QueueAdmin } from "@pulsewire/client/admin";
 import { sourceOf } from "@pulsewire/workbench/letters/letter";
 import { returnLetters } from "@pulsewire/workbench/letters/return-letters";
 import { stretchesOf } from "@pulsewire/workbench/letters/stretches";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { decryptingWith, encryptingWith } from "../consuming/key-pairs.ts";
 import { RETRY, startQueue } from "./queue-fixture.ts";
 
@@ -274,5 +274,43 @@ describe("a wrong call", () => {
       before,
       [],
     ]);
+  });
+});
+
+describe("a removal that the broker confirms and then loses", () => {
+  /** Like Pulsar, the broker shows the removal while it creates the cursor's ledger, and an unload then undoes it. */
+  async function startLosing(losses) {
+    const fixture = await startAdmin();
+    const { topics, subscriptions } = fixture.t.admin;
+    const ids = [];
+    for (const value of ["first", "second", "third"]) ids.push(await fixture.t.client.send(fixture.jobs, value));
+    const internalStats = topics.internalStats.bind(topics);
+    const { markDeletePosition } = (await internalStats(JOBS)).cursors.workers;
+    let left = losses;
+    vi.spyOn(topics, "internalStats").mockImplementation(async (name) => {
+      const stats = await internalStats(name);
+      const { workers } = stats.cursors;
+      if (name !== JOBS || workers.markDeletePosition === markDeletePosition || left-- <= 0) return stats;
+      await subscriptions.resetCursor(JOBS, "workers", ids[0]);
+      return { ...stats, cursors: { workers: { ...workers, state: "SwitchingLedger" } } };
+    });
+    return { ...fixture, ids, lossesLeft: () => Math.max(0, left) };
+  }
+
+  it("is repeated by remove", async () => {
+    const { queue, ids, settled, values, lossesLeft } = await startLosing(2);
+    expect(await settled(queue.remove(ids[0]))).toBe(true);
+    expect([lossesLeft(), await values("waiting")]).toEqual([0, ["second", "third"]]);
+  });
+
+  it("is repeated by clear", async () => {
+    const { queue, settled, values, lossesLeft } = await startLosing(2);
+    await settled(queue.clear("waiting"));
+    expect([lossesLeft(), await values("waiting")]).toEqual([0, []]);
+  });
+
+  it("rejects if the broker loses it each time", async () => {
+    const { queue, settled } = await startLosing(Number.POSITIVE_INFINITY);
+    await expect(settled(queue.clear("waiting"))).rejects.toMatchObject({ code: "Timeout" });
   });
 });

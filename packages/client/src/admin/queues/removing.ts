@@ -1,8 +1,9 @@
 import { LONG_DELAY_MS, QUEUE_SUBSCRIPTION, REMOVING_CONSUMER } from "@pulsewire/protocol/queues";
 import type { Consumer } from "../../consuming/options/consumer.ts";
-import { PulsarError } from "../../errors/errors.ts";
+import { PulsarError, TimeoutError } from "../../errors/errors.ts";
 import type { ParsedJobId } from "../../messages/job-id.ts";
 import type { MessageId } from "../../messages/message-id.ts";
+import { type CursorPlace, cursorOf, entryStates } from "../inspection/positions.ts";
 import { acknowledgeEntries } from "../letters/acknowledging.ts";
 import type { FailedJobs } from "./failed-jobs.ts";
 import { findJob } from "./finding.ts";
@@ -12,6 +13,11 @@ import type { StoredJob } from "./stored-job.ts";
 
 /** Number of jobs that are acknowledged together. */
 const GROUP_MAX = 1000;
+/** Number of times that a removal is sent to a broker that keeps losing it. */
+const TRIES_MAX = 5;
+/** Time in ms between two looks at a cursor that is not ready, and the number of looks. */
+const LOOK_MS = 50;
+const LOOKS_MAX = 200;
 
 /** Removes a job, and resolves with whether it was found. Searches in the order in which a job passes the states. */
 export async function removeJob(queue: QueueAccess, failed: FailedJobs, id: ParsedJobId): Promise<boolean> {
@@ -21,9 +27,8 @@ export async function removeJob(queue: QueueAccess, failed: FailedJobs, id: Pars
     if (found.length === 0) continue;
     for (const job of found) requireAlone(job, state);
     if (state === "failed") return (await failed.dismiss(found)) > 0 || isFound;
-    await using consumer = await openRemover(queue, state);
     const ids = found.map(({ messageId }) => messageId);
-    await acknowledgeEntries(consumer, ids, queue.clock);
+    await removeEntries(queue, state, ids);
     // A job that has not left its first topic has no letters, and a search for them would read two topics.
     if (state !== "retrying") return true;
     isFound = true;
@@ -54,14 +59,44 @@ async function clearWaiting(queue: QueueAccess): Promise<void> {
   const stretches = await queue.stretchesOf("waiting");
   if (stretches.length === 0) return;
   const nowMs = queue.clock.now();
-  await using consumer = await openRemover(queue, "waiting");
   const ids: MessageId[] = [];
   for await (const { dueAt, publishTime, batchIndex, messageId } of queue.jobsIn(stretches)) {
     const isReminder = dueAt > nowMs && dueAt - publishTime >= LONG_DELAY_MS;
     if (!isReminder && batchIndex <= 0) ids.push(messageId);
-    if (ids.length === GROUP_MAX) await acknowledgeEntries(consumer, ids.splice(0), queue.clock);
+    if (ids.length === GROUP_MAX) await removeEntries(queue, "waiting", ids.splice(0));
   }
-  await acknowledgeEntries(consumer, ids, queue.clock);
+  await removeEntries(queue, "waiting", ids);
+}
+
+/**
+ * Acknowledges entries until the workers' cursor keeps that. Pulsar confirms the first acknowledgement after it has loaded
+ * a topic, and only then creates the cursor's ledger. If it unloads the topic before that ledger exists, it stores the
+ * earlier position, and the jobs return.
+ */
+async function removeEntries(queue: QueueAccess, state: JobState, ids: readonly MessageId[]): Promise<void> {
+  const name = queue.topics[state];
+  let open = ids;
+  for (let tries = 0; open.length > 0; tries++) {
+    if (tries === TRIES_MAX) throw notKept(name);
+    await using consumer = await openRemover(queue, state);
+    await acknowledgeEntries(consumer, open, queue.clock);
+    const stateOf = entryStates(await settledCursor(queue, name));
+    open = open.filter((id) => stateOf(id) !== "acknowledged");
+  }
+}
+
+/** Resolves with the workers' cursor once it is neither creating a ledger nor closing. */
+async function settledCursor({ admin, clock }: QueueAccess, name: string): Promise<CursorPlace> {
+  for (let looks = 0; looks < LOOKS_MAX; looks++) {
+    const cursor = cursorOf((await admin.topics.internalStats(name)).cursors, QUEUE_SUBSCRIPTION);
+    if (cursor?.state === "Open" || cursor?.state === "NoLedger") return cursor;
+    await new Promise<void>((resolve) => clock.setTimer(LOOK_MS, resolve));
+  }
+  throw notKept(name);
+}
+
+function notKept(name: string): TimeoutError {
+  return new TimeoutError(`the broker of ${name} has not stored the removal; repeat the call when the cluster is back`);
 }
 
 /** Pulsar cannot skip a chosen message, but any consumer can acknowledge it. This one has no permits, so it receives nothing. */
