@@ -55,8 +55,8 @@ export interface RealBroker extends RunningServer {
   readonly readyMs: number;
   /** Stops the broker's process without closing its connections, or lets it continue. */
   signal(signal: "SIGSTOP" | "SIGCONT"): Promise<void>;
-  /** Stops the broker, and starts it with the same ports and data. */
-  restart(): Promise<void>;
+  /** Stops the broker, and starts it with the same ports and data. With `isCrash`, it stops by SIGKILL. */
+  restart(options?: { readonly isCrash?: boolean }): Promise<void>;
 }
 
 /** Downloads a broker, unless it is already there. */
@@ -103,8 +103,8 @@ export async function startRealBroker(
     async signal(signal) {
       process.kill(Number(await readFile(join(realPulsarHome, "run", name, "pid"), "utf8")), signal);
     },
-    async restart() {
-      await must("bash", stopping);
+    async restart({ isCrash = false } = {}) {
+      await must("bash", isCrash ? [...stopping, "-9"] : stopping);
       await must("bash", starting, { env });
     },
     async stop() {
