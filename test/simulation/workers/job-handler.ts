@@ -10,7 +10,6 @@ import {
 import type { Clock } from "@pulsewire/runtime";
 import type { CoordinatedTransaction } from "../../../packages/client/src/coordinators/coordinated-transaction.ts";
 import { sleep } from "../producing.ts";
-import type { PutOff } from "./queue/queue-features.ts";
 import type { Trouble } from "./trouble.ts";
 import {
   type Attempt,
@@ -21,7 +20,7 @@ import {
   transactionName,
   type WorkerRecord,
 } from "./worker-history.ts";
-import { ALWAYS, type FailureKind, settlesItself, timeLimitMs } from "./worker-plan.ts";
+import { ALWAYS, type FailureKind, type PutOff, settlesItself, timeLimitMs } from "./worker-plan.ts";
 import type { WorkerWorld } from "./worker-world.ts";
 
 /** A message and the calls that settle it, for any API. */

@@ -1,7 +1,6 @@
 import type { Stall, StallKind, Transaction } from "@pulsewire/client";
-import type { PutOff } from "./queue/queue-features.ts";
-import { createQueueHistory, type QueueHistory } from "./queue/queue-history.ts";
-import type { FailureKind, JobPlan, Way, WorkerPlan } from "./worker-plan.ts";
+import type { JobState, QueueStatus } from "@pulsewire/client/admin";
+import type { FailureKind, JobPlan, PutOff, Way, WorkerPlan } from "./worker-plan.ts";
 
 /** The time of an event that has not happened. All times are virtual ms since the start. */
 export const NEVER: number = Number.POSITIVE_INFINITY;
@@ -158,6 +157,8 @@ export interface Job extends JobPlan {
   sentMs: number;
   storedMs: number;
   entry: string;
+  /** Set if a schedule has made it. */
+  readonly tick?: Tick;
   /** What the send to a queue has returned. */
   receipt?: { readonly jobId: string; readonly isDuplicate: boolean };
   readonly attempts: Attempt[];
@@ -195,6 +196,64 @@ export interface Removal {
   possiblyBeforeMs: number;
 }
 
+/** The tick for which a worker has made a job. Its times are in ms since the start. */
+export interface Tick {
+  readonly schedule: number;
+  readonly timeMs: number;
+  readonly previousMs: number | undefined;
+  readonly worker: WorkerRecord;
+}
+
+/** A pause of the whole queue. */
+export interface Pause {
+  /** When the operator called `pause`, and when that resolved. */
+  readonly fromMs: number;
+  storedMs: number;
+  /** When the operator first called `resume`, and when that resolved. */
+  resumingMs: number;
+  untilMs: number;
+}
+
+/** A call of `remove` with a job, or of `clear` with a state. */
+export interface Withdrawal {
+  readonly of: Job | JobState;
+  readonly fromMs: number;
+  /** When the call resolved. A call that has rejected can take effect at any time. */
+  untilMs: number;
+}
+
+/** A job in one of the queue's topics. */
+export interface StoredJob {
+  readonly job: Job;
+  readonly state: JobState;
+  readonly entry: string;
+  readonly publishedMs: number;
+}
+
+/** A result of `status` while nothing changes. */
+export interface StatusSample {
+  readonly status: QueueStatus;
+  /** What the simulation knows to be true. */
+  readonly expected: Partial<QueueStatus>;
+}
+
+/** What the operator of a queue has done, and what its topics contain at the end. */
+export interface QueueHistory {
+  readonly pauses: Pause[];
+  readonly withdrawals: Withdrawal[];
+  readonly statuses: StatusSample[];
+  /** The messages of all topics but that of the dead letters, in the order of each topic. */
+  stored: readonly StoredJob[];
+  /** Number of the messages that count crashes. */
+  markWrites: number;
+  /** The keys of the bids that nothing has removed. */
+  bids: readonly string[];
+  /** When the workers began to be replaced by those without schedules. */
+  schedulesEndMs?: number;
+  /** The wall clock at the start of the run. */
+  epochMs: number;
+}
+
 /** What the application and its operator have seen. */
 export interface WorkerHistory {
   readonly plan: WorkerPlan;
@@ -221,7 +280,7 @@ export interface WorkerHistory {
 
 export function createHistory(plan: WorkerPlan, planned: readonly JobPlan[]): WorkerHistory {
   const jobs = planned.map(jobOf);
-  const queue = createQueueHistory();
+  const queue = { pauses: [], withdrawals: [], statuses: [], stored: [], markWrites: 0, bids: [], epochMs: 0 };
   return { plan, jobs, workers: [], attempts: [], database: new Map(), incidents: [], removals: [], queue };
 }
 

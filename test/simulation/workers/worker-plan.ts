@@ -1,8 +1,6 @@
 import type { SubscriptionType } from "@pulsewire/client";
 import type { Random } from "@pulsewire/runtime";
 import { pick } from "../pick.ts";
-import type { PutOff, QueueFeatures } from "./queue/queue-features.ts";
-import type { Tick } from "./queue/queue-history.ts";
 
 export const TOPIC = "persistent://public/default/jobs";
 export const RETRY_TOPIC = "persistent://public/default/retries";
@@ -161,6 +159,31 @@ export interface QueueChoices {
   readonly onDisks: boolean;
 }
 
+/** How a call puts off its job. */
+export interface PutOff {
+  readonly error: "PostponeError" | "UnavailableError";
+  readonly retryAfterMs: number | undefined;
+}
+
+export type Operation = "queuePaused" | "jobRemoved" | "stateCleared" | "recordsCompacted";
+
+/** What the application uses of its queue, besides plain jobs. */
+export interface QueueFeatures {
+  /** The errors with which some jobs put themselves off. */
+  readonly putOffErrors: readonly PutOff["error"][];
+  /** Share of the jobs with a delay of about a minute. */
+  readonly longShare: number;
+  /** Whether the queue has no topic for long delays, as after the `apply` of version 0.7. */
+  readonly lacksDelayedTopic: boolean;
+  /** What an operator does at random times. */
+  readonly operations: readonly Operation[];
+  /** The interval of each schedule in seconds. The second schedule has a cron expression. */
+  readonly scheduleSeconds: readonly number[];
+  /** The number of merge keys. With 0, the queue has no `mergeBy`. */
+  readonly mergeKeys: number;
+  readonly mergeWindowMs: number;
+}
+
 /** A message, and what its handler does. */
 export interface JobPlan {
   /** Also the version that the handler writes for the key. */
@@ -185,8 +208,6 @@ export interface JobPlan {
   readonly putOffs?: readonly (PutOff | undefined)[] | undefined;
   /** Set if it can merge with other jobs. */
   readonly mergeKey?: string | undefined;
-  /** Set if a schedule has made it. */
-  readonly tick?: Tick;
 }
 
 /** The number of failures of a poison message. */

@@ -2,10 +2,16 @@ import type { QueueStatus } from "@pulsewire/client/admin";
 import type { Allows } from "../../allowance-counter.ts";
 import { ACKNOWLEDGING_MS, firstArrivalMs, happened, type Violation, violationBy } from "../checkers/evidence.ts";
 import { isFinished, mayBeRemoved, mayBeWithdrawn } from "../job-states.ts";
-import { type Attempt, isStandstill, NEVER, type WorkerHistory } from "../worker-history.ts";
+import {
+  type Attempt,
+  isStandstill,
+  NEVER,
+  type StoredJob,
+  type Withdrawal,
+  type WorkerHistory,
+} from "../worker-history.ts";
 import { knownPauseAt } from "./queue-evidence.ts";
 import { delayMsOf, LONG_DELAY_MS } from "./queue-features.ts";
-import type { StoredJob, Withdrawal } from "./queue-history.ts";
 
 /** No job starts once a pause has had time to reach a connected worker, and none in a worker that starts later. */
 export function* pauseHoldsWorkers(history: WorkerHistory): Iterable<Violation> {

@@ -4,10 +4,10 @@ import {
   type Copy,
   type Incident,
   NEVER,
+  type Pause,
   type WorkerHistory,
   type WorkerRecord,
 } from "../worker-history.ts";
-import type { Pause } from "./queue-history.ts";
 
 /** Dates are whole ms, and each of two clocks rounds. */
 export const ROUNDING_MS = 2;

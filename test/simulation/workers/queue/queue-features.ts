@@ -1,35 +1,11 @@
 import type { JobState } from "@pulsewire/client/admin";
 import type { Random } from "@pulsewire/runtime";
 import { pick } from "../../pick.ts";
-import type { JobPlan, WorkerPlan } from "../worker-plan.ts";
+import type { Job } from "../worker-history.ts";
+import type { JobPlan, PutOff, QueueFeatures, WorkerPlan } from "../worker-plan.ts";
 
 /** The shortest delay in ms with which a job has to leave the topic of its queue. */
 export const LONG_DELAY_MS = 60_000;
-
-/** How a call puts off its job. */
-export interface PutOff {
-  readonly error: "PostponeError" | "UnavailableError";
-  readonly retryAfterMs: number | undefined;
-}
-
-export type Operation = "queuePaused" | "jobRemoved" | "stateCleared" | "recordsCompacted";
-
-/** What the application uses of its queue, besides plain jobs. */
-export interface QueueFeatures {
-  /** The errors with which some jobs put themselves off. */
-  readonly putOffErrors: readonly PutOff["error"][];
-  /** Share of the jobs with a delay of about a minute. */
-  readonly longShare: number;
-  /** Whether the queue has no topic for long delays, as after the `apply` of version 0.7. */
-  readonly lacksDelayedTopic: boolean;
-  /** What an operator does at random times. */
-  readonly operations: readonly Operation[];
-  /** The interval of each schedule in seconds. The second schedule has a cron expression. */
-  readonly scheduleSeconds: readonly number[];
-  /** The number of merge keys. With 0, the queue has no `mergeBy`. */
-  readonly mergeKeys: number;
-  readonly mergeWindowMs: number;
-}
 
 /** Returns the plan of a queue with features. A seed has none, a few or most of them. */
 export function withFeatures(plan: WorkerPlan, random: Random): WorkerPlan {
@@ -71,12 +47,12 @@ export function mergeKeyOf(plan: WorkerPlan, id: number): string | undefined {
 }
 
 /** Returns the time in ms for which a new job waits. A schedule and a foreign producer apply no window. */
-export function delayMsOf({ features }: WorkerPlan, { delayMs, isBatched, tick }: JobPlan): number {
+export function delayMsOf({ features }: WorkerPlan, { delayMs, isBatched, tick }: Job): number {
   return delayMs || (isBatched || tick ? 0 : (features?.mergeWindowMs ?? 0));
 }
 
 /** Returns the state whose topic has to store a new job. */
-export function firstStateOf(plan: WorkerPlan, job: JobPlan): JobState {
+export function firstStateOf(plan: WorkerPlan, job: Job): JobState {
   return delayMsOf(plan, job) >= LONG_DELAY_MS && !plan.features?.lacksDelayedTopic ? "delayed" : "waiting";
 }
 

@@ -1,8 +1,7 @@
 import type { Message, PulsarClient } from "@pulsewire/client";
 import { readLog } from "../../read-log.ts";
-import { entryName, type Job } from "../worker-history.ts";
+import { entryName, type Job, type StoredJob } from "../worker-history.ts";
 import type { WorkerWorld } from "../worker-world.ts";
-import type { StoredJob } from "./queue-history.ts";
 import { MARKS_TOPIC, topicsOf } from "./queue-plan.ts";
 
 /** Reads the topics of a queue into the history. */

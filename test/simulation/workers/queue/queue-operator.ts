@@ -4,10 +4,10 @@ import type { Random } from "@pulsewire/runtime";
 import { FaultInjector, type FaultOf, type FaultTiming } from "../../fault-injector.ts";
 import { pick } from "../../pick.ts";
 import { sleep } from "../../producing.ts";
-import { NEVER } from "../worker-history.ts";
+import { NEVER, type StatusSample, type Withdrawal } from "../worker-history.ts";
+import type { Operation } from "../worker-plan.ts";
 import type { WorkerWorld } from "../worker-world.ts";
-import { featuresOf, LONG_DELAY_MS, type Operation } from "./queue-features.ts";
-import type { StatusSample, Withdrawal } from "./queue-history.ts";
+import { featuresOf, LONG_DELAY_MS } from "./queue-features.ts";
 import { MARKS_TOPIC, queueOf } from "./queue-plan.ts";
 
 /** The average time in ms between two operations. */

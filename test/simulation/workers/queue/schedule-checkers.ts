@@ -1,9 +1,8 @@
 import { ACKNOWLEDGING_MS, pairs, type Violation } from "../checkers/evidence.ts";
 import { mayBeRemoved, mayBeWithdrawn } from "../job-states.ts";
-import { type Job, NEVER, type WorkerHistory } from "../worker-history.ts";
+import { type Job, NEVER, type Tick, type WorkerHistory } from "../worker-history.ts";
 import { isDisturbed, isPutOff, knownPauseAt, putOffMsMin, ROUNDING_MS } from "./queue-evidence.ts";
 import { featuresOf } from "./queue-features.ts";
-import type { Tick } from "./queue-history.ts";
 import { freePeriodsOf, LONG_MS } from "./slot-checkers.ts";
 
 /** The number of its jobs that can wait for their first call when a schedule stores the next one. A worker can only guess it. */

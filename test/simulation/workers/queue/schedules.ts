@@ -15,8 +15,8 @@ export function schedulesOf(world: WorkerWorld, worker: WorkerRecord): Record<st
       // It works, fails and is put off as one of the planned jobs does.
       const { key, failures, kinds, commits, isFinal, workMs, putOffs } = history.jobs[id % plan.jobs] as Job;
       const tick = { schedule, timeMs: time - epochMs, previousMs: previousTime && previousTime - epochMs, worker };
-      const planned = { id, key, failures, kinds, commits, isFinal, workMs, putOffs, tick };
-      history.jobs.push({ ...jobOf(planned), sentMs: nowMs });
+      const planned = { id, key, failures, kinds, commits, isFinal, workMs, putOffs };
+      history.jobs.push({ ...jobOf(planned), tick, sentMs: nowMs });
       world.simulation.trace.note(worker.name, `makes job ${id} for tick ${tick.timeMs} of s${schedule}`);
       return payloadOf(id, plan.payloadBytes);
     };
