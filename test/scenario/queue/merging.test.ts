@@ -165,6 +165,19 @@ describe("jobs with one merge key", () => {
     expect([values(), await marks()]).toEqual([["b/1", "a/1"], []]);
   });
 
+  it("go to another worker once a call has hung for a minute", async () => {
+    const { handle, send, slowly, end, pass, backlog } = await startMerging();
+    const first = await handle(slowly, { concurrency: 2 });
+    await send("a/slow");
+    await send("a/2", "a/3");
+    const second = await handle();
+    await pass(59_000);
+    expect(second.values()).toEqual([]);
+    await pass(40_000);
+    expect([first.values(), keysOf(second), await backlog()]).toEqual([["a/slow"], ["a"], 1]);
+    await end("a/slow");
+  });
+
   it("start after two seconds without an answer to their bids, and later ones do not wait", async () => {
     const { t, handle, send, pass } = await startMerging();
     const worker = await handle();

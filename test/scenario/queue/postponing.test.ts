@@ -1,4 +1,5 @@
 import { FinalError, PostponeError, UnavailableError } from "@pulsewire/client";
+import { QueueAdmin } from "@pulsewire/client/admin";
 import { describe, expect, it } from "vitest";
 import { startHandling } from "./handling-fixture.ts";
 import { names, RETRY } from "./queue-fixture.ts";
@@ -129,6 +130,18 @@ describe("a PostponeError", () => {
       [1, 2, 4, 8],
       [],
     ]);
+  });
+
+  it("lets an operator remove its job in the second before it is due", async () => {
+    const { t, jobs, handle, send, pass, held } = await startHandling();
+    const { values } = await handle(() => raise(busy(1000)));
+    const [, removed] = await send("kept", "removed");
+    await pass(2500);
+    expect(await held(RETRY)).toEqual([2]);
+    expect(await new QueueAdmin(jobs, { client: t.client, admin: t.admin }).remove(removed)).toBe(true);
+    const before = values().length;
+    await pass(3000);
+    expect(values().slice(before)).toEqual(["kept", "kept", "kept"]);
   });
 
   it("is an ordinary failure outside a queue", async () => {

@@ -68,20 +68,29 @@ export class ReturnedLetters implements AsyncDisposable {
     const { name, subscription } = place;
     const { subscriptions } = cluster.admin;
     const isOwn = subscription === RETURNED;
-    if (!(await subscriptions.list(name)).includes(subscription)) {
-      if (!isOwn) throw new UsageError(`${name} no longer has the subscription ${subscription}`);
-      await created(subscriptions.create(name, subscription, "earliest"));
-    }
+    const exists = (await subscriptions.list(name)).includes(subscription);
+    if (!exists && !isOwn) throw new UsageError(`${name} no longer has the subscription ${subscription}`);
     const client = await cluster.client();
-    const consumer = await client
-      .subscribe({
+    // The admin API creates a subscription at the end, and then moves it back. If an unload came between both, all letters
+    // would count as returned. So that API serves only where a consumer may create no subscription.
+    const subscribe = (): Promise<Consumer> =>
+      client.subscribe({
         topic: name,
         subscription,
         type: "Exclusive",
-        initialPosition: "Latest",
+        initialPosition: isOwn ? "Earliest" : "Latest",
         consumerName: CONSOLE_SUBSCRIPTION,
         receiverQueueSize: 0,
         ackReceiptEnabled: true,
+      });
+    const consumer = await subscribe()
+      .catch(async (error: { code?: string }) => {
+        if (exists || error.code !== "SubscriptionNotFound") throw error;
+        await created(subscriptions.create(name, subscription, "earliest")).catch(async (failure: unknown) => {
+          await Promise.allSettled([subscriptions.delete(name, subscription)]);
+          throw failure;
+        });
+        return subscribe();
       })
       .catch((error: { code?: string }) => {
         if (error.code !== "ConsumerBusy") throw error;

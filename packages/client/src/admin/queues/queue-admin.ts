@@ -9,9 +9,9 @@ import { UnconfirmedError } from "../letters/acknowledging.ts";
 import { statusOf } from "./counts.ts";
 import { FailedJobs } from "./failed-jobs.ts";
 import { JOB_STATES, type JobState, type QueueJob, type QueueStatus } from "./job-states.ts";
-import { readPause, storePause } from "./pausing.ts";
 import { QueueAccess } from "./queue-access.ts";
 import { checkClients, type QueueAdminOptions } from "./queue-admin-options.ts";
+import { readPause, storePause } from "./records.ts";
 import { clearJobs, removeJob } from "./removing.ts";
 
 /**

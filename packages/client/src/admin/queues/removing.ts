@@ -1,4 +1,5 @@
-import { LONG_DELAY_MS, QUEUE_SUBSCRIPTION, REMOVING_CONSUMER } from "@pulsewire/protocol/queues";
+import { LETTER } from "@pulsewire/protocol/letters";
+import { LONG_DELAY_MS, QUEUE_SUBSCRIPTION, REMOVING_CONSUMER, SCHEDULE_PROPERTY } from "@pulsewire/protocol/queues";
 import type { Consumer } from "../../consuming/options/consumer.ts";
 import { PulsarError, TimeoutError } from "../../errors/errors.ts";
 import type { ParsedJobId } from "../../messages/job-id.ts";
@@ -7,8 +8,9 @@ import { type CursorPlace, cursorOf, entryStates } from "../inspection/positions
 import { acknowledgeEntries } from "../letters/acknowledging.ts";
 import type { FailedJobs } from "./failed-jobs.ts";
 import { findJob } from "./finding.ts";
-import { JOB_STATES, type JobState } from "./job-states.ts";
+import type { JobState } from "./job-states.ts";
 import type { QueueAccess } from "./queue-access.ts";
+import { releaseSchedules } from "./records.ts";
 import type { StoredJob } from "./stored-job.ts";
 
 /** Number of jobs that are acknowledged together. */
@@ -21,19 +23,37 @@ const LOOKS_MAX = 200;
 
 /** Removes a job, and resolves with whether it was found. Searches in the order in which a job passes the states. */
 export async function removeJob(queue: QueueAccess, failed: FailedJobs, id: ParsedJobId): Promise<boolean> {
-  let isFound = false;
-  for (const state of JOB_STATES) {
-    const found = await findJob(queue, id, state);
-    if (found.length === 0) continue;
-    for (const job of found) requireAlone(job, state);
-    if (state === "failed") return (await failed.dismiss(found)) > 0 || isFound;
-    const ids = found.map(({ messageId }) => messageId);
-    await removeEntries(queue, state, ids);
+  for (const state of ["waiting", "delayed"] as const) {
     // A job that has not left its first topic has no letters, and a search for them would read two topics.
-    if (state !== "retrying") return true;
-    isFound = true;
+    if ((await removeIn(queue, id, state)).length > 0) return true;
   }
-  return isFound;
+  let isFound = false;
+  for (let tries = 0; tries < TRIES_MAX; tries++) {
+    const removed = await removeIn(queue, id, "retrying");
+    const postponed = removed.filter(({ properties }) => LETTER.postponed in properties);
+    await releaseSchedules(
+      queue,
+      postponed.flatMap(({ properties }) => properties[SCHEDULE_PROPERTY] ?? []),
+    );
+    isFound ||= removed.length > 0;
+    // A job that has become due meanwhile can already have its next letter.
+    if (removed.every(({ dueAt }) => dueAt > queue.clock.now())) break;
+  }
+  const dead = await findJob(queue, id, "failed");
+  for (const job of dead) requireAlone(job, "failed");
+  return (dead.length > 0 && (await failed.dismiss(dead)) > 0) || isFound;
+}
+
+/** Resolves with the messages that it has removed. */
+async function removeIn(queue: QueueAccess, id: ParsedJobId, state: JobState): Promise<StoredJob[]> {
+  const found = await findJob(queue, id, state);
+  for (const job of found) requireAlone(job, state);
+  await removeEntries(
+    queue,
+    state,
+    found.map(({ messageId }) => messageId),
+  );
+  return found;
 }
 
 /** Removes all jobs of a state. */
@@ -42,6 +62,7 @@ export async function clearJobs(queue: QueueAccess, failed: FailedJobs, state: J
   else if (state === "waiting") await clearWaiting(queue);
   else if (await queue.subscriptionIn(state))
     await queue.admin.subscriptions.skipAll(queue.topics[state], QUEUE_SUBSCRIPTION);
+  if (state === "retrying") await releaseSchedules(queue);
 }
 
 /** Only dead letters have a record of single messages in a batch, and only if the reader can tell them apart. */

@@ -257,10 +257,10 @@ export class Merging implements JobTurns {
   };
 
   /** Skips the covered jobs of a key. If no call has the turn, a number of others go back to the broker, which knows of their removal. */
-  #release(key: string, count: number): void {
+  #release(key: string, count: number, isOverdue = false): void {
     const parked = this.#parked.get(key);
     if (parked === undefined) return;
-    let left = this.#holderOf(key) === undefined ? count : 0;
+    let left = isOverdue || this.#holderOf(key) === undefined ? count : 0;
     for (const [record, message] of parked) {
       const isCovered = this.#covers.has(key, message);
       if (!isCovered && left-- <= 0) continue;
@@ -271,7 +271,12 @@ export class Merging implements JobTurns {
   }
 
   readonly #onReview = (): void => {
-    for (const record of this.#bids.expired(this.#now())) if (!this.#candidates.has(record)) this.#withdraw(record);
+    for (const record of this.#bids.expired(this.#now())) {
+      const own = this.#candidates.get(record);
+      if (own === undefined) this.#withdraw(record);
+      // The call may hang, so another worker gets the chance of a duplicate.
+      else this.#release(own.key, 1, true);
+    }
     for (const key of this.#parked.keys()) this.#release(key, Number.POSITIVE_INFINITY);
   };
 

@@ -2,7 +2,7 @@ import { POSTPONED_KEY_PREFIX } from "@pulsewire/protocol/queues";
 import type { QueueRecords } from "../queue-records.ts";
 import { parseRecord } from "./parse-record.ts";
 
-/** Time in ms after its delay for which a schedule still waits for a job. An operator can have removed it. */
+/** Time in ms after its delay for which a schedule still waits for a job. A tool can have skipped it. */
 const GRACE_MS = 60_000;
 
 interface PostponedRecord {
@@ -35,7 +35,7 @@ export class PostponedJob {
     void this.#records.write(this.key, JSON.stringify(this.#record));
   }
 
-  onSucceeded(tick: number): void {
+  onDecided(tick: number): void {
     if (this.#record?.tick !== tick) return;
     this.#record = undefined;
     void this.#records.write(this.key, null);

@@ -44,8 +44,8 @@ class Scheduler implements JobObserver {
     this.#postponedOf(message)?.onPostponed(message.eventTime ?? 0, this.#clock.now() + delayMs);
   }
 
-  onSucceeded(message: ReceivedMessage): void {
-    this.#postponedOf(message)?.onSucceeded(message.eventTime ?? 0);
+  onDecided(message: ReceivedMessage): void {
+    this.#postponedOf(message)?.onDecided(message.eventTime ?? 0);
   }
 
   onClosing(): void {

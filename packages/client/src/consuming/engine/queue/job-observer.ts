@@ -7,7 +7,7 @@ export interface WorkerControl {
   readonly topic: string;
   /** Whether `run` is in progress, and neither a pause nor a close keeps it from starting jobs. */
   readonly isStarting: boolean;
-  /** Returns whether the jobs up to a publish time seem to have started: a later one has, or a slot stays free. */
+  /** Returns whether the jobs up to a publish time seem to have started: a later one has, or the queue's own topic sends none. */
   hasReached(time: number): boolean;
   /** Keeps the worker from fetching and starting jobs, or lets it go on. */
   hold(isHeld: boolean): void;
@@ -24,8 +24,8 @@ export interface WorkerControl {
 export interface JobObserver {
   /** Called when the worker may have begun to start jobs. */
   onStarting?(): void;
-  /** Called when a call has returned, and the job is acknowledged without a letter. */
-  onSucceeded?(message: ReceivedMessage): void;
+  /** Called when a call has succeeded, or has used an attempt. */
+  onDecided?(message: ReceivedMessage): void;
   onPostponed?(message: ReceivedMessage, delayMs: number): void;
   /** Called when the worker will never start a job again. It can be called twice. */
   onClosing?(): void;
