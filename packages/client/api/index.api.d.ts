@@ -65,7 +65,7 @@ interface QueueOptions<T = Uint8Array, R = T> extends Omit<TopicDefinitionOption
     retryBackoff?: RedeliveryBackoff | undefined;
     handlerTimeoutMs?: number | undefined;
     schedules?: Readonly<Record<string, Schedule<NoInfer<T>>>> | undefined;
-    mergeBy?: ((job: NoInfer<R>) => string | undefined) | undefined;
+    mergeBy?(job: NoInfer<R>): string | undefined;
     mergeWindowMs?: number | undefined;
     setup?: Omit<TopicSetup, "partitions"> | undefined;
 }

@@ -1,4 +1,4 @@
-import { UnavailableError } from "@pulsewire/client";
+import { defineTopic, UnavailableError } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
 import { range } from "../service-fixture.ts";
 import { failIf, sorted, startTimedJobs, WAYS } from "./outage-fixture.ts";
@@ -25,15 +25,45 @@ describe("a message of a Shared subscription that keeps reporting an outage", ()
     expect([sorted(stored), dead, stalls()]).toEqual([range(20), [], []]);
   });
 
-  it("waits twice as long each time, up to a minute, and at least as long as it asks", async () => {
+  it("waits about twice as long each time, up to a minute, or as long as it asks", async () => {
     const { t, send, start } = await startTimedJobs();
     const times = [];
     await send(2, 0);
     const handle = (n) =>
-      failIf(n === 0 && times.push(t.runtime.clock.now()), down(times.length === 3 ? 7000 : undefined));
+      failIf(n === 0 && times.push(t.runtime.clock.now()), down(times.length === 5 ? 3000 : undefined));
     await start("run", { ...SHARED, concurrency: 1 }, handle);
-    await advance(t, 200_000);
-    expect(times.slice(1).map((ms, i) => Math.floor((ms - times[i]) / 1000))).toEqual([0, 1, 7, 4, 8, 16, 32, 60, 60]);
+    await advance(t, 260_000);
+    const gaps = times.slice(2, 10).map((ms, i) => ms - times[i + 1]);
+    const least = [1, 2, 4, 3, 16, 32, 60, 60].map((seconds) => seconds * 1000);
+    expect(gaps.map((ms, i) => ms >= least[i] - 1 && ms <= 2 * least[i] + 1)).toEqual(least.map(() => true));
+    expect([gaps[3], gaps[7]].map((ms) => Math.round(ms / 1000))).toEqual([3, 60]);
+  });
+
+  it.each([1000, undefined])(
+    "keeps the pace of a rate limit that has refused many, with a retryAfterMs of %s",
+    async (ms) => {
+      const { t, send, start, stored } = await startTimedJobs();
+      const used = new Map();
+      await send(60, 0);
+      const takePermit = () => used.getOrInsert(Math.floor(t.runtime.clock.now() / 1000), []).push(0);
+      await start("run", { ...SHARED, concurrency: 60 }, () => failIf(takePermit() > 5, down(ms)));
+      await advance(t, ms ? 14_000 : 30_000);
+      expect(stored).toHaveLength(60);
+    },
+  );
+
+  it("keeps its place if only the probe or a send has failed", async () => {
+    const { t, client, send, start, stored } = await startTimedJobs();
+    const output = defineTopic("output", { sendTimeoutMs: 500 });
+    const lost = t.cluster.faults.commands.drop("SEND", { topic: "output" });
+    await send(4, 0);
+    await start("run", { ...SHARED, concurrency: 1, circuitBreaker: { probe: () => true } }, () =>
+      client.send(output, "x"),
+    );
+    await advance(t, 3000);
+    lost[Symbol.dispose]();
+    await advance(t, 20_000);
+    expect(stored).toEqual([0, 1, 2, 3]);
   });
 
   it("does not stop the others with 19 more of its kind before them", async () => {

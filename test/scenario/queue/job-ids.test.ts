@@ -26,7 +26,7 @@ describe("the id of a job", () => {
     const letters = await t.client.createProducer({ topic: RETRY, schema, batchingEnabled: false });
     const old = { REAL_TOPIC: "persistent://public/default/jobs", ORIGIN_MESSAGE_ID: "1:2:-1" };
     await letters.send("old", { properties: old });
-    await letters.send("odd", { properties: { JOB_ID: "order 7" } });
+    await letters.send("odd", { properties: { PULSEWIRE_JOB_ID: "order 7" } });
     const { calls } = await handle(failing);
     await pass(10_000);
     const ids = idsByJob(calls);
@@ -38,7 +38,9 @@ describe("the id of a job", () => {
   it("is not passed on with the properties of another job", async () => {
     const { t, jobs, handle, send, pass } = await startHandling();
     const [other] = await send("other");
-    const { jobId } = await t.client.send(jobs, "copy", { properties: { JOB_ID: other.jobId, POSTPONED_TIMES: "9" } });
+    const { jobId } = await t.client.send(jobs, "copy", {
+      properties: { PULSEWIRE_JOB_ID: other.jobId, POSTPONED_TIMES: "9" },
+    });
     const { calls } = await handle(failing);
     await pass(10_000);
     expect(idsByJob(calls)[1]).toEqual([jobId, jobId, jobId]);

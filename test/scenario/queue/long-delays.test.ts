@@ -75,13 +75,13 @@ describe("a job with a long delay", () => {
     expect(await backlogs(t)).toEqual([2, 1]);
   });
 
-  it("leaves with a named producer whose ids jump, and with an exclusive one", async () => {
+  it("leaves with a named producer whose ids jump, and stays with an exclusive one", async () => {
     const { t, jobs } = await startHandling();
     for (const own of [{ producerName: "web" }, { accessMode: "Exclusive" }]) {
       await using producer = await t.client.createProducer({ topic: jobs, ...own });
       await producer.send("job", LATER);
     }
-    expect(await backlogs(t)).toEqual([0, 2]);
+    expect(await backlogs(t)).toEqual([1, 1]);
   });
 
   it("names the queue in its letters, and keeps its id", async () => {
@@ -89,7 +89,7 @@ describe("a job with a long delay", () => {
     const { jobId } = await t.client.send(jobs, "bad", LATER);
     await work();
     await pass(HOUR + 5000);
-    const origin = { properties: { REAL_TOPIC: "persistent://public/default/jobs", JOB_ID: jobId } };
+    const origin = { properties: { REAL_TOPIC: "persistent://public/default/jobs", PULSEWIRE_JOB_ID: jobId } };
     expect([...(await read(RETRY)), ...(await dead())]).toMatchObject([origin, origin]);
   });
 

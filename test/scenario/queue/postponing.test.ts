@@ -120,14 +120,16 @@ describe("a PostponeError", () => {
   ])("keeps the attempt and waits without a slot if the letter of a %s is refused", async (_, Type) => {
     const { t, handle, send, pass, dead } = await startHandling({ attempts: 1 });
     await limitDelays(t, 500);
-    const { calls, values } = await handle((job) => job === "busy" && calls.length < 6 && raise(new Type("later")));
+    const { calls, values } = await handle(
+      (job) => job === "busy" && calls.length < 6 && raise(new Type("later", { retryAfterMs: 2000 })),
+    );
     await send("busy", "other");
     await pass(20_000);
     const own = calls.filter(({ value }) => value === "busy");
     expect([values().slice(0, 3), own.map(({ attempt }) => attempt), gapsOf(own), await dead()]).toEqual([
       ["busy", "other", "busy"],
       [1, 1, 1, 1, 1],
-      [1, 2, 4, 8],
+      [2, 2, 2, 2],
       [],
     ]);
   });
@@ -188,6 +190,31 @@ describe("an UnavailableError of a job", () => {
     const all = names("job", 30).map((job) => `${job}1`);
     expect([done.toSorted(), stalls(), await dead()]).toEqual([all.toSorted(), [], []]);
   });
+
+  it("stays an outage of the queue while its only job waits", async () => {
+    const { handle, send, pass } = await startHandling();
+    const { stalls } = await handle(() => raise(new UnavailableError("503")));
+    await send("job");
+    for (const _ of names("look", 8)) {
+      await pass(25_000);
+      expect(stalls()[0]).toMatchObject({ kind: "outage", topic: "persistent://public/default/jobs" });
+    }
+  });
+
+  it.each([1000, undefined])(
+    "keeps the pace of a rate limit that has refused many, with a retryAfterMs of %s",
+    async (retryAfterMs) => {
+      const { t, handle, send, pass } = await startHandling({ attempts: 1 });
+      const [used, done] = [new Map(), []];
+      const takePermit = () => used.getOrInsert(Math.floor(t.runtime.clock.now() / 1000), []).push(0);
+      const handler = (job) =>
+        takePermit() > 5 ? raise(new UnavailableError("429", { retryAfterMs })) : done.push(job);
+      await handle(handler, { concurrency: 40 });
+      await send(...names("job", 40));
+      await pass(retryAfterMs ? 10_000 : 70_000);
+      expect(done).toHaveLength(40);
+    },
+  );
 
   it("stores no letter if the probe has found the outage", async () => {
     const { handle, send, pass, read } = await startHandling({ attempts: 1 });

@@ -127,9 +127,9 @@ describe("the slots of a queue's worker", () => {
     const second = await work({ concurrency: 2 });
     void first.worker.close({ drain: true });
     await first.finish("long1", new UnavailableError("the printer is off"));
-    await pass(1000);
+    await pass(2000);
     expect(second.calls).toEqual(["long1"]);
-    await pass(59_000);
+    await pass(58_000);
     expect(second.calls).toEqual(["long1", "long0"]);
   });
 

@@ -42,8 +42,7 @@ export class QueueTopics implements ProducerPartitions {
   ) {
     const topic = TopicName.parse(options.topic.toString() + DELAYED_SUFFIX);
     this.#context = context;
-    // The queue's own topic decides about exclusive access.
-    this.#options = { ...options, topic, accessMode: "Shared", initialSubscriptionName: undefined };
+    this.#options = { ...options, topic, initialSubscriptionName: undefined };
     this.#stats = stats;
     this.#own = own;
     this.#line = new SendLine(context, this.#options, "their producer");
@@ -139,7 +138,7 @@ export class QueueTopics implements ProducerPartitions {
 
   /** A job with a `sequenceId` stays, because each topic deduplicates alone. An invalid message fails in the queue's topic. */
   #hasLongDelay(message: ProducerMessage | undefined): boolean {
-    if (!message || !hasDelay(message) || reliesOnIds(this.#options)) return false;
+    if (!message || !hasDelay(message) || needsOneTopic(this.#options)) return false;
     const { deliverAt, deliverAfterMs = 0, sequenceId } = message;
     const delayMs = deliverAt === undefined ? deliverAfterMs : deliverAt - this.#context.runtime.clock.now();
     return delayMs >= LONG_DELAY_MS && sequenceId === undefined;
@@ -203,8 +202,9 @@ function isRefusal(error: PulsarError | undefined): boolean {
   return error?.code === "TopicNotFound" || error?.code === "AuthorizationError";
 }
 
-/** Returns whether a restart of a producer can repeat its sequence ids, so that one topic has to see all of them. */
-function reliesOnIds({ producerName, setup }: ResolvedProducerOptions): boolean {
+/** Exclusive access covers one topic. So does deduplication, on which a producer relies if a restart repeats its ids. */
+function needsOneTopic({ accessMode, producerName, setup }: ResolvedProducerOptions): boolean {
+  if (accessMode !== "Shared") return true;
   return producerName !== undefined && !leavesIdsToClient(setup) && setup?.policies?.deduplicationEnabled !== false;
 }
 

@@ -1,5 +1,5 @@
 import { TimeoutError } from "../../../errors/errors.ts";
-import type { Outage } from "../../../errors/outage.ts";
+import { isUnavailable, type Outage } from "../../../errors/outage.ts";
 import type { AttemptObserver, Wait } from "../../../observability/attempt-observer.ts";
 import { type ReconsumeOptions, resolveReconsume } from "../../options/reconsume-options.ts";
 import { ackTimeoutMsOf } from "../../options/redelivery-backoff.ts";
@@ -232,9 +232,9 @@ export class LoanAttempt implements Attempt {
   #postpone(error: unknown): Promise<void> | undefined {
     const { outage, requeues } = this.#owner;
     const { jobs, failures, partition } = this.#states;
-    if (jobs?.putsOff(error)) return this.#putOff(error);
+    if (jobs !== undefined && isUnavailable(error)) return this.#putOff(error);
     const hasOrder = partition.options.type !== "Shared" || this.#loan.processor?.orderedByKey;
-    const stepsAside = jobs === undefined && !hasOrder && outage.takesAside(this);
+    const stepsAside = jobs === undefined && !hasOrder && outage.takesAside(this, error);
     return void failures.postpone(this.#loan, requeues, stepsAside ? () => outage.setAside(this, error) : undefined);
   }
 

@@ -36,6 +36,8 @@ export interface WorkerParts {
   onIdle(): void;
   /** Returns whether the next message may start. If not, the workers are woken later. Default: true. */
   mayStartNext?(): boolean;
+  /** Returns whether a message that an outage has failed waits elsewhere. Default: false. */
+  awaitsWork?(): boolean;
 }
 
 /** Decides which message starts next, in the order of its key if required. Subclasses call the application's code. */
@@ -84,7 +86,7 @@ export abstract class Scheduler<W extends Work = Work> implements Processor, Att
       breaker: circuitBreakerOf(work, parts.options),
       isolated: (call) => this.isolated(call),
       wake: this.wake,
-      hasWork,
+      hasWork: () => hasWork() || parts.awaitsWork?.() === true,
       messages: () => [
         ...[...this.running().filter(({ decides }) => decides), ...this.lanes.waiting()].flatMap(
           ({ message }) => message ?? [],

@@ -1,5 +1,5 @@
+import type { ClientContext } from "../../../context/client-context.ts";
 import { outageOf } from "../../../errors/outage.ts";
-import type { Stalls } from "../../../observability/stalls.ts";
 import type { Loan } from "../loans/loan.ts";
 import { statesOf } from "../settling/message-states.ts";
 import type { GatedCall } from "./outage-report.ts";
@@ -8,9 +8,14 @@ const DELAY_MS = { min: 1000, max: 60_000 };
 /** Time in ms after which a message gets its next attempt even if the outage lasts, so that none is forgotten. */
 const ASIDE_MS_MAX = 3_600_000;
 
-/** Returns the time in ms for which a message waits on its own, if it has already waited a number of `times`. */
-export function ownDelayMs(times: number, askedMs = 0): number {
-  return Math.max(askedMs, Math.min(DELAY_MS.max, DELAY_MS.min * 2 ** times));
+/**
+ * Returns the time in ms for which a message waits on its own, if it has already waited a number of `times`.
+ *
+ * @param jitter Lengthens the wait by a share of up to 1. Messages that a rate limit has refused together would otherwise return together.
+ */
+export function ownDelayMs(times: number, askedMs: number | undefined, jitter: number): number {
+  const backoffMs = Math.min(DELAY_MS.max, Math.ceil(DELAY_MS.min * 2 ** times * (1 + jitter)));
+  return Math.max(DELAY_MS.min, askedMs ?? backoffMs);
 }
 
 /**
@@ -33,7 +38,7 @@ export class AsideMessages {
   }
 
   /** Returns the time in ms for which the message of a failed call waits. */
-  add({ loan, message }: GatedCall, error: unknown, isInOutage: boolean, stalls: Stalls): number {
+  add({ loan, message }: GatedCall, error: unknown, isInOutage: boolean, { stalls, runtime }: ClientContext): number {
     if (isInOutage) {
       this.#waiting.add(loan as Loan);
       return ASIDE_MS_MAX;
@@ -52,7 +57,7 @@ export class AsideMessages {
       message,
       lasts,
     });
-    return ownDelayMs(times, outageOf(error)?.retryAfterMs);
+    return ownDelayMs(times, outageOf(error)?.retryAfterMs, runtime.random.float());
   }
 
   /** Gives the oldest messages their next attempts, and returns whether there were any. `isOver`: the outage has ended. */

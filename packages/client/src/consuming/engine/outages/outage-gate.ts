@@ -1,6 +1,6 @@
 import type { Timer } from "@pulsewire/runtime";
 import type { ClientContext } from "../../../context/client-context.ts";
-import { type Outage, outageOf } from "../../../errors/outage.ts";
+import { isUnavailable, type Outage, outageOf } from "../../../errors/outage.ts";
 import { LASTING_MS, type StallReport } from "../../../observability/stalls.ts";
 import type { InTrace } from "../../../observability/telemetry.ts";
 import type { ResolvedCircuitBreaker } from "../../options/circuit-breaker-options.ts";
@@ -70,6 +70,8 @@ export class OutageGate {
   #started = 0;
   /** `left`: one of the consumers of an operator has drained or closed. */
   #state: "working" | "left" | "stopped" = "working";
+  /** Whether a message has succeeded after its own report since the last pause began, as under a rate limit. */
+  #hasRecovered = false;
   #lateReportMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: OutageGateParts) {
@@ -108,6 +110,7 @@ export class OutageGate {
   }
 
   onSuccess(call: GatedCall): void {
+    this.#hasRecovered ||= this.#hasReported(call);
     if (this.#pause !== undefined && call.serial > this.#pause.endsAfter) this.#resume();
   }
 
@@ -145,23 +148,33 @@ export class OutageGate {
     this.#onReport(call, error);
   }
 
-  /** Returns whether the message of a failed call can leave the next trials to others. The trials of a probe start none. */
-  takesAside({ loan }: GatedCall): boolean {
+  /**
+   * Returns whether the message of a failed call can leave the next trials to others. The trials of a probe start none, and
+   * an outage that the client has found concerns all messages.
+   */
+  takesAside({ loan }: GatedCall, error: unknown): boolean {
     const isReported = this.#pause === undefined ? this.#aside.isAlone(loan) : this.#pause.source === "report";
-    return isReported && this.#state !== "stopped";
+    return isReported && isUnavailable(error) && this.#state !== "stopped";
   }
 
   /** Returns the time in ms for which that message waits, unless the gate needs it earlier. */
   setAside(call: GatedCall, error: unknown): number {
-    return this.#aside.add(call, error, this.isOn, this.#parts.context.stalls);
+    return this.#aside.add(call, error, this.isOn, this.#parts.context);
   }
 
-  /** A message whose trouble has outlasted a pause can prolong another one. If it began one, it could stop all work for good. */
+  /**
+   * A message that has reported an outage before can prolong a pause. If it could begin one, a few such messages would stop all
+   * work for good. The success of such a message shows that their trouble can be shared, and allows one more pause.
+   */
   #onReport(call: GatedCall, error: unknown): void {
-    const { loan, message } = call;
-    const { jobs } = statesOf(message);
-    const isPutOff = jobs?.putsOff(error) && jobs.wasPostponed(loan, message);
-    if (this.isOn || !(isPutOff || this.#aside.isAlone(loan))) this.#pauseFor("report", error, call);
+    const isAlone = this.#hasReported(call) && isUnavailable(error);
+    if (!this.isOn && isAlone && !this.#hasRecovered) return;
+    this.#hasRecovered = false;
+    this.#pauseFor("report", error, call);
+  }
+
+  #hasReported({ loan, message }: GatedCall): boolean {
+    return statesOf(message).jobs?.wasPostponed(loan, message) ?? this.#aside.isAlone(loan);
   }
 
   /** Records a call that has neither succeeded nor met an outage. `counts` tells whether it has used an attempt. */
@@ -238,7 +251,8 @@ export class OutageGate {
   }
 
   #report(owner: object, stall: Omit<StallReport, "topic">): void {
-    const { base: topic, options } = this.#partition as MessageOwner;
+    const { base, options } = this.#partition as MessageOwner;
+    const topic = options.isQueue ? (options.topics[0] as string) : base;
     const { subscription } = options;
     const reason = `the consumer of ${subscription} ${stall.reason}`;
     this.#parts.context.stalls.report(owner, { topic, subscription, inTrace: this.#inTrace, ...stall, reason });

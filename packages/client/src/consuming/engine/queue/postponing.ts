@@ -7,10 +7,10 @@ import type { ReceivedMessage } from "../../partition/entries/received-message.t
 import type { Loan } from "../loans/loan.ts";
 import { ownDelayMs } from "../outages/aside-messages.ts";
 
-/** The shortest time in ms for which a job is put off. */
-const DELAY_MS_MIN = 1000;
 /** The number of times in a row from which a job that is put off is a stall. */
 const STALL_FROM = 10;
+/** Time in ms after its delay in which a job can still come back to this worker. */
+const RETURN_MS = 5000;
 /** Time in ms after its delay in which the job of a stall has probably gone to another worker. */
 const STALL_GRACE_MS = 60_000;
 
@@ -22,10 +22,15 @@ export class Postponing {
   readonly #unstored = new WeakMap<Readonly<Loan>, { readonly times: number; readonly failures: number }>();
   #stalled: { readonly job: string; readonly untilMs: number } | undefined;
 
+  #awaitedMs = Number.NEGATIVE_INFINITY;
+
   constructor(context: ClientContext, idOf: (message: ReceivedMessage) => string) {
     this.#context = context;
     this.#idOf = idOf;
   }
+
+  /** Returns whether the latest job that has reported an outage can still return, and tell whether that is over. */
+  readonly awaitsJob = (): boolean => this.#context.runtime.clock.monotonicMs() < this.#awaitedMs;
 
   /** Returns how often a job has been put off since its last failure. */
   timesOf(loan: Readonly<Loan>, { entry, properties }: ReceivedMessage): number {
@@ -44,9 +49,10 @@ export class Postponing {
     const before = this.timesOf(loan, message);
     const times = before + 1;
     const request = requestIn(error);
-    const askedMs = waitOf(request);
-    const isExact = request instanceof PostponeError && askedMs !== undefined;
-    const delayMs = isExact ? Math.max(askedMs, DELAY_MS_MIN) : ownDelayMs(before, askedMs);
+    const { clock, random } = this.#context.runtime;
+    const isOutage = !(request instanceof PostponeError);
+    const delayMs = ownDelayMs(before, waitOf(request), isOutage ? random.float() : 0);
+    if (isOutage) this.#awaitedMs = clock.monotonicMs() + delayMs + RETURN_MS;
     this.#unstored.set(loan, { times, failures: loan.failures });
     if (times >= STALL_FROM) this.#report(message, error, times, delayMs);
     return { delayMs, properties: { [LETTER.postponed]: String(times) } };

@@ -41,9 +41,7 @@ export interface JobRules {
   idOf(message: ReceivedMessage): string;
   /** Limits the time for which a failed call keeps its worker while its letter is on its way. */
   limitLetter(stored: Promise<void>): Promise<unknown>;
-  /** Returns whether an error puts off its job. */
-  putsOff(error: unknown): boolean;
-  /** Returns whether it does so without reporting an outage. */
+  /** Returns whether an error puts off its job without reporting an outage. */
   isOwnTrouble(error: unknown): boolean;
   /** Returns whether the latest call for a job has put it off. */
   wasPostponed(loan: Readonly<Loan>, message: ReceivedMessage): boolean;
