@@ -20,12 +20,12 @@ declare class MessageId {
     readonly entryId: number;
     readonly partition: number;
     readonly batchIndex: number;
-    readonly jobId?: string | undefined;
     constructor(ledgerId: number, entryId: number, partition: number, batchIndex: number, batchSize: number, topic: string | undefined, chunks?: readonly ChunkPlace[]);
     get batchSize(): number;
     get topic(): string | undefined;
     get chunks(): readonly ChunkPlace[] | undefined;
     get isDuplicate(): boolean;
+    get jobId(): string | undefined;
     static of(fields: MessageIdFields): MessageId;
     toBytes(): Uint8Array;
     static fromBytes(bytes: Uint8Array): MessageId;

@@ -165,16 +165,19 @@ describe("jobs with one merge key", () => {
     expect([values(), await marks()]).toEqual([["b/1", "a/1"], []]);
   });
 
-  it("go to another worker once a call has hung for a minute", async () => {
-    const { handle, send, slowly, end, pass, backlog } = await startMerging();
+  it.each([
+    [undefined, 60_000],
+    [120_000, 120_000],
+  ])("go to another worker only once a call with the limit %s has had %d ms", async (handlerTimeoutMs, turnMs) => {
+    const { handle, send, slowly, end, pass, backlog } = await startMerging({ handlerTimeoutMs, retryDelayMs: HOUR });
     const first = await handle(slowly, { concurrency: 2 });
     await send("a/slow");
     await send("a/2", "a/3");
     const second = await handle();
-    await pass(59_000);
+    await pass(turnMs - 1000);
     expect(second.values()).toEqual([]);
     await pass(40_000);
-    expect([first.values(), keysOf(second), await backlog()]).toEqual([["a/slow"], ["a"], 1]);
+    expect([keysOf(first, second), await backlog()]).toEqual([["a", "a"], 1]);
     await end("a/slow");
   });
 

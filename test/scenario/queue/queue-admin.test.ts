@@ -314,3 +314,30 @@ describe("a removal that the broker confirms and then loses", () => {
     await expect(settled(queue.clear("waiting"))).rejects.toMatchObject({ code: "Timeout" });
   });
 });
+
+describe("a job in an unusual place", () => {
+  it("counts as running, whichever topic it has come from", async () => {
+    const { t, jobs, queue, work, send, pass, values } = await startAdmin({ retryDelayMs: 1000 });
+    const { finish } = await work({ concurrency: 4 });
+    await send("long new", "long retry");
+    await finish("long retry", new Error("no paper"));
+    for (const job of ["long a", "long b", "c"])
+      await t.client.send(jobs, job, { deliverAfterMs: job === "c" ? 99_000 : 60_000 });
+    await pass(65_000);
+    expect(await queue.status()).toMatchObject({ waiting: 0, running: 4, delayed: 1, retrying: 0 });
+    expect([await values("delayed"), await values("retrying")]).toEqual([["long a", "long b", "c"], ["long retry"]]);
+  });
+
+  it.each(["remove", "retry"])("loses each of its letters to %s, but not the letter between them", async (call) => {
+    const { queue, store, settled, values } = await startAdmin();
+    const id = "0mypk4h6tp5o472-0-0";
+    const letter = (topic, job, jobId) =>
+      store(topic, [job], { batchingEnabled: false }, { properties: { ...OLD_LETTER, PULSEWIRE_JOB_ID: jobId } });
+    await letter(DLQ, "twice", id);
+    await letter(DLQ, "other", "0mypk4h6tp5o473-0-1");
+    await letter(DLQ, "twice", id);
+    await letter(RETRY, "twice", id);
+    await settled(queue[call](id));
+    expect([await values("failed"), (await values("retrying")).length]).toEqual([["other"], call === "remove" ? 0 : 3]);
+  });
+});

@@ -84,8 +84,8 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("shorten a postponement", "a job that is put off returns before its time", [
     POSTPONING,
-    "Math.max(askedMs, DELAY_MS_MIN)",
-    "DELAY_MS_MIN",
+    "ownDelayMs(before, waitOf(request),",
+    "ownDelayMs(before, waitOf(request) && 1,",
   ]),
   defect("count a postponement", "a job that is put off loses an attempt", [
     "consuming/engine/queue/job-states.ts",
@@ -94,8 +94,8 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("pause for a job that was put off", "one job stops its worker again and again", [
     "consuming/engine/outages/outage-gate.ts",
-    "!(isPutOff || this.#aside.isAlone(loan))",
-    "!this.#aside.isAlone(loan)",
+    "statesOf(message).jobs?.wasPostponed(loan, message) ?? ",
+    "",
   ]),
   defect("choose the topic before the window", "a long delay stays in the queue's topic", [
     "producing/queue-topics.ts",
@@ -119,8 +119,8 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("remove no delayed job", "a removed job starts", [
     REMOVING,
-    "if (found.length === 0) continue;",
-    'if (found.length === 0 || state === "delayed") continue;',
+    'of ["waiting", "delayed"] as const',
+    'of ["waiting"] as const',
   ]),
   defect("clear no retries", "a cleared job starts", [
     REMOVING,
@@ -134,8 +134,8 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("remove all retries", "removing one job takes others along", [
     REMOVING,
-    'if (state !== "retrying") return true;',
-    'await queue.admin.subscriptions.skipAll(queue.topics.retrying, QUEUE_SUBSCRIPTION); if (state !== "retrying") return true;',
+    "isFound ||= removed.length > 0;",
+    "isFound ||= removed.length > 0; if (isFound) await queue.admin.subscriptions.skipAll(queue.topics.retrying, QUEUE_SUBSCRIPTION);",
   ]),
   defect("count delayed jobs twice", "the states add up to more than the jobs", [
     "admin/queues/counts.ts",
@@ -194,7 +194,7 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("keep expired bids", "the bids of crashed workers stay for ever", [
     MERGING,
-    "if (!this.#candidates.has(record)) this.#withdraw(record);",
-    "void record;",
+    "if (own === undefined) this.#withdraw(record);",
+    "if (own === undefined) continue;",
   ]),
 ];

@@ -61,11 +61,6 @@ export class MessageId {
   readonly partition: number;
   /** The index in the batch, or -1 for a message without a batch. */
   readonly batchIndex: number;
-  /**
-   * The id of a job, if this is the result of a send to a queue. The job's handler gets it in each attempt, and `QueueAdmin`
-   * accepts it. It finds nothing in another cluster. With `isDuplicate`, it lacks the ending that names the job's position.
-   */
-  declare readonly jobId?: string;
   // Test frameworks compare all public fields. These are private, because not every id of a message has them.
   readonly #batchSize: number;
   readonly #topic: string | undefined;
@@ -74,6 +69,7 @@ export class MessageId {
   #generation: number | undefined;
   #fingerprint: number | undefined;
   #isDuplicate = false;
+  #jobIdOf: (() => string) | undefined;
 
   /** Creates an id without checking its parts. Use `MessageId.of` instead. */
   constructor(
@@ -119,6 +115,19 @@ export class MessageId {
    */
   get isDuplicate(): boolean {
     return this.#isDuplicate;
+  }
+
+  /**
+   * The id of a job, if this is the result of a send to a queue. The job's handler gets it in each attempt, and `QueueAdmin`
+   * accepts it. It finds nothing in another cluster. With `isDuplicate`, it lacks the ending that names the job's position.
+   */
+  get jobId(): string | undefined {
+    return this.#jobIdOf?.();
+  }
+
+  /** @internal Few senders read the id of a job, so it is computed on demand. */
+  markAsJob(idOf: () => string): void {
+    this.#jobIdOf = idOf;
   }
 
   /** @internal */

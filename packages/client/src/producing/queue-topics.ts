@@ -208,7 +208,6 @@ function needsOneTopic({ accessMode, producerName, setup }: ResolvedProducerOpti
   return producerName !== undefined && !leavesIdsToClient(setup) && setup?.policies?.deduplicationEnabled !== false;
 }
 
-/** The property is not enumerable, so the id stays deeply equal to that of the received message. */
 const addJobId: OnId = (id, producerName, { sequenceId, publishTimeMs }) => {
-  Object.defineProperty(id, "jobId", { value: jobIdAt(id, { producerName, sequenceId, publishTime: publishTimeMs }) });
+  id.markAsJob(() => jobIdAt(id, { producerName, sequenceId, publishTime: publishTimeMs }));
 };
