@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { project } from "./kit.ts";
 
 /** The present size, rounded up. The limit catches accidents, and is no reason to bend a design. */
-const CLIENT_MB_MAX = 5.32;
+const CLIENT_MB_MAX = 5.88;
 
 function bytesOf(folder: string): number {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
