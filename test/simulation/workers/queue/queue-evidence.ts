@@ -51,12 +51,12 @@ export const isPutOff = (attempt: Attempt): boolean => attempt.putOff !== undefi
 
 export const putOffMsMin = ({ putOff }: Attempt): number => Math.max(PUT_OFF_MS.min, putOff?.retryAfterMs ?? 0);
 
-/** Only a `PostponeError` sets the exact time. Otherwise, it doubles each time that the job is put off. */
+/** Unless the error sets the time, it doubles each time that the job is put off. That of an outage is up to twice as long. */
 export function putOffMsMax(attempt: Attempt): number {
   const { putOff, job } = attempt;
-  if (putOff?.error === "PostponeError" && putOff.retryAfterMs !== undefined) return putOffMsMin(attempt);
+  if (putOff?.retryAfterMs !== undefined) return putOffMsMin(attempt);
   const times = job.attempts.slice(0, job.attempts.indexOf(attempt)).filter(isPutOff).length;
-  return Math.max(putOffMsMin(attempt), Math.min(PUT_OFF_MS.max, PUT_OFF_MS.min * 2 ** times));
+  return Math.min(PUT_OFF_MS.max, PUT_OFF_MS.min * 2 ** times * (putOff?.error === "UnavailableError" ? 2 : 1));
 }
 
 /** Returns whether one message of a job has had two calls up to an attempt, so that the job can exist twice. */

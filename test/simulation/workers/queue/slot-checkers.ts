@@ -181,12 +181,16 @@ export function freePeriodsOf(history: WorkerHistory, worker: WorkerRecord): Per
 /** Yields the periods in which a worker waits for a trial after an `UnavailableError`, or for the end of that trial. */
 function* outagePeriodsOf(history: WorkerHistory, worker: WorkerRecord): Iterable<Period> {
   let pause: { readonly sinceMs: number; reportedMs: number } | undefined;
+  // The success of a job that was put off lets one more such job begin a pause.
+  let hasRecovered = false;
   for (const one of attemptsOf(history, worker).toSorted((a, b) => freedMs(a) - freedMs(b))) {
     const { putOff, startMs, endMs, job } = one;
     if (pause !== undefined && startMs > pause.sinceMs) yield [startMs, freedMs(one)];
     const last = job.attempts[job.attempts.indexOf(one) - 1];
     const wasJustPutOff = last !== undefined && isPutOff(last) && !isForked(one);
-    if (putOff?.error === "UnavailableError" && (pause !== undefined || !wasJustPutOff)) {
+    hasRecovered ||= wasJustPutOff && putOff === undefined && !isFailure(one);
+    if (putOff?.error === "UnavailableError" && (pause !== undefined || !wasJustPutOff || hasRecovered)) {
+      hasRecovered = false;
       pause = { sinceMs: pause?.sinceMs ?? endMs, reportedMs: endMs };
       yield [endMs, endMs + (putOff.retryAfterMs ?? Math.min(TRIAL_MS_MAX, endMs - pause.sinceMs))];
     } else if (pause !== undefined && putOff === undefined && startMs > pause.reportedMs) pause = undefined;
