@@ -1,5 +1,5 @@
-import { A as Authentication, c as ClientTlsOptions, d as ClientRuntime, ab as RetentionPolicies, U as InactiveTopicPolicies, b as PulsarError, a7 as PulsarErrorCode, r as ProducerOptions, P as Producer, f as ConsumerOptions, C as Consumer, l as ReaderOptions, R as Reader, n as TableViewOptions } from './types-table-view-options.d.js';
-import { M as MessageId } from './types-producer-message.d.js';
+import { A as Authentication, b as ClientTlsOptions, c as ClientRuntime, ab as RetentionPolicies, U as InactiveTopicPolicies, a as PulsarError, a7 as PulsarErrorCode, r as ProducerOptions, P as Producer, e as ConsumerOptions, C as Consumer, l as ReaderOptions, R as Reader, n as TableViewOptions } from './types-table-view-options.d.js';
+import { a as MessageId } from './types-message.d.js';
 import { T as TableView, Q as QueueDefinition } from './types-table-view.d.js';
 import './types-schema.d.js';
 interface AdminOptions {

@@ -1,9 +1,9 @@
 import { ClientProxy, ProducerSerializer, ProducerDeserializer, ReadPacket, WritePacket, BaseRpcContext, Server, CustomTransportStrategy, ConsumerSerializer, ConsumerDeserializer, MessageHandler } from '@nestjs/microservices';
 import { Observable } from 'rxjs';
 import { PulsarClient } from './index.js';
-import { M as MessageId, a as Message, T as Transaction, S as SendOptions, b as TransactionOptions } from './types-producer-message.d.js';
+import { a as MessageId, M as Message, T as Transaction, S as SendOptions, b as TransactionOptions } from './types-message.d.js';
 import { P as PulsarClientOptions } from './types-client-options.d.js';
-import { C as Consumer, H as HandlerContext, e as TransactionContext, f as ConsumerOptions, T as TopicDefinition, a as RunOptions } from './types-table-view-options.d.js';
+import { C as Consumer, H as HandlerContext, d as TransactionContext, e as ConsumerOptions, T as TopicDefinition, f as RunOptions } from './types-table-view-options.d.js';
 import { LoggerService } from '@nestjs/common';
 import './types-telemetry.d.js';
 import './types-table-view.d.js';

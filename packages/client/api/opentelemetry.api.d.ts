@@ -1,5 +1,5 @@
 import { Context, TracerProvider, MeterProvider } from '@opentelemetry/api';
-import { a as Message } from './types-producer-message.d.js';
+import { M as Message } from './types-message.d.js';
 import { T as Telemetry } from './types-telemetry.d.js';
 import './types-schema.d.js';
 declare function contextOf(message: Message<unknown>): Context;

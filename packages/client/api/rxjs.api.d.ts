@@ -1,7 +1,7 @@
 import { P as PulsarClientOptions } from './types-client-options.d.js';
-import { b as PulsarError, D as DrainOptions, g as CloseResult, h as CloseOptions, i as CircuitBreakerOptions, f as ConsumerOptions, C as Consumer, R as Reader, j as TopicToRead, k as TopicToWrite, V as ValueToSend, P as Producer, l as ReaderOptions, m as ReaderSettings, n as TableViewOptions } from './types-table-view-options.d.js';
+import { a as PulsarError, D as DrainOptions, g as CloseResult, h as CloseOptions, i as CircuitBreakerOptions, e as ConsumerOptions, C as Consumer, R as Reader, j as TopicToRead, k as TopicToWrite, V as ValueToSend, P as Producer, l as ReaderOptions, m as ReaderSettings, n as TableViewOptions } from './types-table-view-options.d.js';
 import { ObservableInput, OperatorFunction, Observable } from 'rxjs';
-import { a as Message, S as SendOptions, M as MessageId, P as ProducerMessage, B as BareMessage } from './types-producer-message.d.js';
+import { M as Message, S as SendOptions, a as MessageId, P as ProducerMessage, B as BareMessage } from './types-message.d.js';
 import './types-telemetry.d.js';
 import './types-schema.d.js';
 interface ConnectionStatus {

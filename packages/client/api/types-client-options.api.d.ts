@@ -1,4 +1,4 @@
-import { b as PulsarError, A as Authentication, c as ClientTlsOptions, d as ClientRuntime } from './types-table-view-options.d.js';
+import { a as PulsarError, A as Authentication, b as ClientTlsOptions, c as ClientRuntime } from './types-table-view-options.d.js';
 import { T as Telemetry } from './types-telemetry.d.js';
 interface Logger {
     debug(text: string): void;

@@ -1,17 +1,7 @@
-import { T as TopicDefinition, H as HandlerContext, a as RunOptions, C as Consumer } from './types-table-view-options.d.js';
-import { M as MessageId, a as Message } from './types-producer-message.d.js';
+import { T as TopicDefinition } from './types-table-view-options.d.js';
 interface QueueDefinition<T = Uint8Array, R = T> extends TopicDefinition<T, R> {
     readonly subscription: "workers";
 }
-interface SentJob extends MessageId {
-    readonly jobId: string;
-}
-interface JobContext extends HandlerContext {
-    readonly jobId: string;
-}
-type QueueWorker<T = Uint8Array> = {
-    run(handler: (message: Message<T>, context: JobContext) => unknown, options?: RunOptions<T>): Promise<void>;
-} & Consumer<T>;
 type TableViewListener<T> = (key: string, value: T | undefined) => void;
 declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[string, T]> {
     #private;
@@ -32,4 +22,4 @@ declare class TableView<T = Uint8Array> implements AsyncDisposable, Iterable<[st
     [Symbol.asyncDispose](): Promise<void>;
 }
 export { TableView as T };
-export type { JobContext as J, QueueDefinition as Q, SentJob as S, QueueWorker as a, TableViewListener as b };
+export type { QueueDefinition as Q, TableViewListener as a };

@@ -1,4 +1,4 @@
-import { P as ProducerMessage, M as MessageId, a as Message } from './types-producer-message.d.js';
+import { P as ProducerMessage, a as MessageId, M as Message } from './types-message.d.js';
 type StallKind = "outage" | "paused" | "postponed" | "failingHandler" | "slowHandler" | "deadLetterTopic" | "retryTopic" | "crashCount" | "schedule" | "unreadableKey" | "decryption" | "schema" | "codec" | "disconnected" | "subscribe" | "producer" | "send" | "inFlight" | "failingKey" | "full";
 interface Stall {
     readonly kind: StallKind;

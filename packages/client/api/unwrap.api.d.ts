@@ -1,6 +1,6 @@
 import { P as Producer, C as Consumer, R as Reader } from './types-table-view-options.d.js';
 import { PulsarClient } from './index.js';
-import './types-producer-message.d.js';
+import './types-message.d.js';
 import './types-schema.d.js';
 import './types-client-options.d.js';
 import './types-telemetry.d.js';

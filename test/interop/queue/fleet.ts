@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { PulsarClient, type PulsarClientOptions, type QueueDefinition, type SentJob } from "@pulsewire/client";
+import { type MessageId, PulsarClient, type PulsarClientOptions, type QueueDefinition } from "@pulsewire/client";
 import { type PulsarAdmin, QueueAdmin } from "@pulsewire/client/admin";
 import { afterAll, beforeAll, vi } from "vitest";
 import { applied, newNamespace, type Site, useModules } from "../../commands/tools/apply/apply-fixture.ts";
@@ -105,7 +105,7 @@ class Fleet implements AsyncDisposable {
   /** The warnings of the sender. */
   readonly warnings: string[] = [];
   /** The result of each confirmed send, by the name of its job. */
-  readonly sent: Map<string, SentJob> = new Map();
+  readonly sent: Map<string, MessageId> = new Map();
   readonly faults: { kills: number; unloads: number } = { kills: 0, unloads: 0 };
   readonly #parts: FleetParts;
   readonly #operator: PulsarClient;

@@ -34,6 +34,40 @@ declare class MessageId {
     toString(): string;
     toJSON(): MessageIdFields;
 }
+declare class TransactionId {
+    readonly mostSigBits: number;
+    readonly leastSigBits: number;
+    constructor(mostSigBits: number, leastSigBits: number);
+    toString(): string;
+}
+interface TransactionOptions {
+    timeoutMs?: number | undefined;
+}
+type TransactionState = "OPEN" | "COMMITTING" | "ABORTING" | "COMMITTED" | "ABORTED" | "TIMED_OUT" | "ERROR";
+interface Transaction extends AsyncDisposable {
+    readonly id: TransactionId;
+    readonly state: TransactionState;
+    commit(): Promise<void>;
+    abort(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
+}
+interface ProducerMessage<T = Uint8Array> {
+    value?: T | undefined;
+    data?: Uint8Array | string | null | undefined;
+    properties?: Readonly<Record<string, string>> | undefined;
+    key?: string | Uint8Array | undefined;
+    orderingKey?: string | Uint8Array | undefined;
+    eventTime?: number | undefined;
+    sequenceId?: number | undefined;
+    deliverAt?: number | undefined;
+    deliverAfterMs?: number | undefined;
+    replicationClusters?: readonly string[] | undefined;
+    disableReplication?: boolean | undefined;
+    transaction?: Transaction | undefined;
+    schema?: Schema<T, unknown> | undefined;
+}
+type SendOptions = Omit<ProducerMessage, "value" | "data" | "schema">;
+type BareMessage<T = Uint8Array> = unknown extends T ? string | Uint8Array : T extends string | Uint8Array ? string | Uint8Array : never;
 interface EncryptedDataKey {
     readonly value: Uint8Array;
     readonly metadata: Readonly<Record<string, string>>;
@@ -71,39 +105,5 @@ interface Message<T = Uint8Array> {
     text(): string;
     toString(): string;
 }
-declare class TransactionId {
-    readonly mostSigBits: number;
-    readonly leastSigBits: number;
-    constructor(mostSigBits: number, leastSigBits: number);
-    toString(): string;
-}
-interface TransactionOptions {
-    timeoutMs?: number | undefined;
-}
-type TransactionState = "OPEN" | "COMMITTING" | "ABORTING" | "COMMITTED" | "ABORTED" | "TIMED_OUT" | "ERROR";
-interface Transaction extends AsyncDisposable {
-    readonly id: TransactionId;
-    readonly state: TransactionState;
-    commit(): Promise<void>;
-    abort(): Promise<void>;
-    [Symbol.asyncDispose](): Promise<void>;
-}
-interface ProducerMessage<T = Uint8Array> {
-    value?: T | undefined;
-    data?: Uint8Array | string | null | undefined;
-    properties?: Readonly<Record<string, string>> | undefined;
-    key?: string | Uint8Array | undefined;
-    orderingKey?: string | Uint8Array | undefined;
-    eventTime?: number | undefined;
-    sequenceId?: number | undefined;
-    deliverAt?: number | undefined;
-    deliverAfterMs?: number | undefined;
-    replicationClusters?: readonly string[] | undefined;
-    disableReplication?: boolean | undefined;
-    transaction?: Transaction | undefined;
-    schema?: Schema<T, unknown> | undefined;
-}
-type SendOptions = Omit<ProducerMessage, "value" | "data" | "schema">;
-type BareMessage<T = Uint8Array> = unknown extends T ? string | Uint8Array : T extends string | Uint8Array ? string | Uint8Array : never;
-export { MessageId as M, TransactionId as f };
-export type { BareMessage as B, ChunkPlace as C, EncryptedDataKey as E, ProducerMessage as P, SendOptions as S, Transaction as T, Message as a, TransactionOptions as b, CompressionName as c, EncryptionContext as d, MessageIdFields as e, TransactionState as g };
+export { MessageId as a, TransactionId as f };
+export type { BareMessage as B, ChunkPlace as C, EncryptedDataKey as E, Message as M, ProducerMessage as P, SendOptions as S, Transaction as T, TransactionOptions as b, CompressionName as c, EncryptionContext as d, MessageIdFields as e, TransactionState as g };
