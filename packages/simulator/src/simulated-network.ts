@@ -2,6 +2,7 @@ import {
   type Address,
   type Channel,
   type ConnectOptions,
+  type FetchOptions,
   type HttpHandlers,
   isThenable,
   type Listener,
@@ -49,10 +50,25 @@ export class SimulatedNetwork implements Network {
 
   /**
    * Sends a request to an HTTP listener in the simulation. Rejects with `ConnectFailed` if the listener cannot be
-   * reached.
+   * reached, and with `ConnectTimeout` after `timeoutMs`, because a node that has crashed never answers.
    */
-  async fetch(request: Request): Promise<Response> {
+  fetch(request: Request, { timeoutMs }: FetchOptions = {}): Promise<Response> {
     const key = keyOf(new URL(request.url));
+    const answered = this.#exchange(request, key);
+    if (timeoutMs === undefined) return answered;
+    const { world } = this.#hosts;
+    const node = world.node(this.#node);
+    return new Promise((resolve, reject) => {
+      const expire = (): void =>
+        reject(new NetworkError("ConnectTimeout", `${key} did not respond within ${timeoutMs} ms`));
+      const timeout = world.timeline.after(node.aheadMs + timeoutMs, expire, node);
+      void answered.then(resolve, reject).then(() => {
+        timeout.cancelled = true;
+      });
+    });
+  }
+
+  async #exchange(request: Request, key: string): Promise<Response> {
     await this.#pass(this.#node, this.#hosts.find(key)?.node ?? this.#node);
     const endpoint = this.#hosts.find(key);
     if (endpoint?.handlers === undefined) throw new NetworkError("ConnectFailed", `${key} has no HTTP listener`);

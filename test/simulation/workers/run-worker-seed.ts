@@ -182,7 +182,15 @@ class WorkerRun {
     }
     // The backlog can be empty while a call runs, because its job is removed or has succeeded in another worker.
     const isRunning = ({ endMs, worker }: Attempt): boolean => endMs === NEVER && worker.killedMs === NEVER;
-    await this.#whileProgressing(async () => (await this.#backlog()) + history.attempts.filter(isRunning).length);
+    // A worker whose event loop is blocked has yet to reconnect, and can still store letters.
+    const isBlocked = (): boolean =>
+      history.incidents.some(
+        ({ what, untilMs }) => what.endsWith("blocks its event loop") && untilMs + 5_000 > this.#world.nowMs,
+      );
+    do {
+      while (isBlocked()) await simulation.run(1_000);
+      await this.#whileProgressing(async () => (await this.#backlog()) + history.attempts.filter(isRunning).length);
+    } while (isBlocked());
     await this.#settle();
     if (mergeKeys > 0) await this.#whileProgressing(() => inspector.readRecords());
     const isEmpty = history.left?.backlog === 0;

@@ -82,6 +82,12 @@ function* staysIn(
   history: WorkerHistory,
   worker: WorkerRecord,
 ): Iterable<{ entry: string; copy: Copy; period: Period }> {
+  // A closed worker starts no job, and one that is cut off cannot return any.
+  const { stoppedMs } = worker;
+  const isCutOff = history.incidents.some(
+    ({ what, fromMs, untilMs }) => what === "clientCutOff" && fromMs <= stoppedMs && untilMs > stoppedMs,
+  );
+  const goneMs = Math.min(worker.killedMs, isCutOff ? stoppedMs : NEVER);
   for (const [entry, copies] of worker.copies) {
     for (const copy of copies) {
       const { arrivedMs, dueMs = 0, returnedMs = NEVER, attachment, jobId = 0 } = copy;
@@ -92,7 +98,7 @@ function* staysIn(
           own.find((one) => one.job === job && one.entry === entry)?.startMs ?? NEVER,
           job.letters.find(({ atMs }) => atMs >= arrivedMs)?.atMs ?? NEVER,
         );
-      const untilMs = Math.min(Math.max(...jobs.map(startMsOf)), returnedMs, attachment.lostMs, worker.killedMs);
+      const untilMs = Math.min(Math.max(...jobs.map(startMsOf)), returnedMs, attachment.lostMs, goneMs);
       // The retry letter of a job that two workers have had can meet the other call.
       const twins = isBatch(copy)
         ? []
