@@ -128,6 +128,25 @@ describe("jobs with one merge key", () => {
     expect([batchSize, keysOf(worker), await backlog()]).toEqual([5, ["a", "b"], 0]);
   });
 
+  it("leave with their batch if a worker returns the rest of it", async () => {
+    const { t, jobs, handle, send, slowly, end, pass } = await startMerging();
+    const first = await handle(slowly, { concurrency: 2 });
+    await send("a/slow");
+    const lost = t.cluster.faults.commands.delay("SEND_RECEIPT", 500, { topic: MARKS });
+    const producer = await t.client.createProducer({ topic: "jobs", schema: jobs.schema });
+    await Promise.all(["a/2", "b/1"].map((job) => producer.send(job)));
+    await pass(1);
+    first.worker.pause();
+    await pass(1);
+    lost[Symbol.dispose]();
+    const second = await handle(() => new Promise(() => undefined), { concurrency: 2 });
+    await pass(2000);
+    first.worker.resume();
+    await end("a/slow");
+    await pass(2000);
+    expect([first.values(), second.values().toSorted()]).toEqual([["a/slow"], ["a/2", "b/1"]]);
+  });
+
   it.each([
     ["an unload", ({ admin }) => admin.topics.unload("jobs")],
     ["an unload of another of its topics", ({ admin }) => admin.topics.unload(RETRY)],

@@ -93,7 +93,10 @@ export function* ticksDoNotPileUp(history: WorkerHistory): Iterable<Violation> {
       const { endMs, job: cause } = putOff;
       const isOver = sentMs > endMs + putOffMsMin(putOff) || cause.attempts.some((one) => one.writtenMs <= sentMs);
       const isKnown = putOff.worker.killedMs > endMs + ACKNOWLEDGING_MS && !isDisturbed(history, endMs, sentMs);
-      if (!isOver && isKnown) yield violationOf(job, `although job ${cause.id} is put off`, [cause]);
+      const isRemoved = history.queue.withdrawals.some(
+        ({ of, fromMs, untilMs }) => (of === "retrying" || of === cause) && fromMs < sentMs && untilMs > endMs,
+      );
+      if (!isOver && !isRemoved && isKnown) yield violationOf(job, `although job ${cause.id} is put off`, [cause]);
     }
   }
 }
