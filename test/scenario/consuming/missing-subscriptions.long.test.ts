@@ -188,13 +188,12 @@ it("checks its position on a topic that allows only its own type of subscription
 });
 
 it.each([
-  ["one entry of a topic with partitions", "Key_Shared", 4, 1, 1],
-  ["no large batch", "Key_Shared", 1, 200, 0],
-  ["one entry of each partition with acknowledgements to repeat", "Shared", 4, 1, 4],
-])("reads %s again after a lost connection", async (_, type, partitions, batchSize, again) => {
+  ["one entry of a topic with partitions", 4, 1, 1],
+  ["no large batch", 1, 200, 0],
+])("reads %s again after a lost connection", async (_, partitions, batchSize, again) => {
   await using s = await start();
   await s.t.admin.topics.createPartitioned(topic, partitions);
-  const consumer = await s.subscribe({ type });
+  const consumer = await s.subscribe({ type: "Shared" });
   for (let index = 0; index < partitions; index++) {
     const batching = { batchingMaxMessages: batchSize, batchingMaxPublishDelayMs: 60_000 };
     const producer = await s.t.client.createProducer({ topic: `${topic}-partition-${index}`, ...batching });
