@@ -7,6 +7,7 @@ import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useLinkedNamespace } from "../topics/own-tenants.tsx";
 import { TopicTree } from "../topics/topic-tree.tsx";
 import { Select } from "../ui/fields.tsx";
+import { returnFocus } from "../ui/focus.tsx";
 import { Loading, Notice } from "../ui/notice.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { type Page, useFeatures } from "../views/page.ts";
@@ -64,8 +65,11 @@ export function Shell(): ReactNode {
 
 /** Surrounds the content of one route. A boundary around the outlet would catch the error of the page before. */
 export function PageFrame({ title, Content }: Page): ReactNode {
+  const { pathname } = useLocation();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: A link to another path disappears with its page.
+  useEffect(() => returnFocus, [pathname]);
   return (
-    <ErrorBoundary key={useLocation().pathname}>
+    <ErrorBoundary key={pathname}>
       <Suspense fallback={<Loading />}>
         {title !== undefined && <Title text={title} />}
         <Content />

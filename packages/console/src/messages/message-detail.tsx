@@ -9,6 +9,7 @@ import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useLetterState } from "../cluster/messages/use-letters.ts";
 import { CopyButton } from "../ui/copy-button.tsx";
+import { OpenedHeading } from "../ui/focus.tsx";
 import { time } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
@@ -26,6 +27,11 @@ interface MessageDetailProps {
   onClose: () => void;
 }
 
+/** Returns the id of the link that opens a message in the list. */
+export function rowIdOf(messageId: string): string {
+  return `message-${messageId}`;
+}
+
 /** Everything about one message. */
 export function MessageDetail({ topic, id, message, onClose }: MessageDetailProps): ReactNode {
   const answer = useAnswer(
@@ -35,7 +41,7 @@ export function MessageDetail({ topic, id, message, onClose }: MessageDetailProp
   return (
     <section className="card detail" aria-label={`Message ${id}`}>
       <header>
-        <h2>Message {id}</h2>
+        <OpenedHeading homeId={rowIdOf(message?.id ?? id)}>Message {id}</OpenedHeading>
         <span className="space" />
         <button type="button" className="quiet" onClick={onClose} aria-label="Close the message">
           ✕

@@ -15,7 +15,7 @@ import { recentTime } from "../ui/format.ts";
 import { Loading, Notice } from "../ui/notice.tsx";
 import { lineOf } from "../ui/payload.tsx";
 import { topicView, useViewState, useWholeViewState, ViewLink, type ViewState } from "../views/view-state.tsx";
-import { MessageDetail } from "./message-detail.tsx";
+import { MessageDetail, rowIdOf } from "./message-detail.tsx";
 import { nextPage, useStart } from "./start-choice.tsx";
 import { useStateColumn } from "./state-column.tsx";
 import { useFeed } from "./use-feed.ts";
@@ -187,7 +187,7 @@ function columnsOf(topic: TopicRef, hasRoom: boolean, state: Column<SeenMessage>
     {
       title: "Published",
       cell: ({ id, publishTime }) => (
-        <ChangedView topic={topic} change={{ message: id }} className="num whole-row">
+        <ChangedView topic={topic} change={{ message: id }} id={rowIdOf(id)} className="num whole-row">
           {recentTime(publishTime)}
         </ChangedView>
       ),
@@ -211,6 +211,7 @@ function columnsOf(topic: TopicRef, hasRoom: boolean, state: Column<SeenMessage>
 interface ChangedViewProps {
   topic: TopicRef;
   change: ViewState;
+  id?: string;
   className: string;
   children: ReactNode;
 }

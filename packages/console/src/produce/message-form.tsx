@@ -13,6 +13,7 @@ import { type ReactNode, useMemo, useState } from "react";
 import type { Cluster } from "../cluster/access/cluster.ts";
 import { type Task, useAction } from "../cluster/access/use-action.ts";
 import { TextField, useField } from "../ui/fields.tsx";
+import { OpenedHeading } from "../ui/focus.tsx";
 import { Form } from "../ui/form.tsx";
 import { useViewState } from "../views/view-state.tsx";
 import { firstValue } from "./first-value.ts";
@@ -82,7 +83,7 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
   return (
     <section className="card" aria-label="Send a message">
       <header>
-        <h2>{copy === null ? "Send a message" : `Edit and resend ${copy.id}`}</h2>
+        {copy === null ? <h2>Send a message</h2> : <OpenedHeading>Edit and resend {copy.id}</OpenedHeading>}
         {schema !== null && <span className="pill">{`${schema.type} schema, version ${schema.version}`}</span>}
       </header>
       <Form action={shown} verb="Send message" task={send && !isUsedUp ? { run } : undefined}>

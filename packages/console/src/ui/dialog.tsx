@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useId, useRef } from "react";
+import { returnFocus } from "./focus.tsx";
 
 interface DialogProps {
   title: string;
@@ -17,7 +18,7 @@ export function Dialog({ title, onClose, children }: DialogProps): ReactNode {
     current?.querySelector<HTMLElement>("[data-first]")?.focus();
     return () => {
       current?.close();
-      keepFocus(opener);
+      returnFocus(opener);
     };
   }, []);
   return (
@@ -31,18 +32,4 @@ export function Dialog({ title, onClose, children }: DialogProps): ReactNode {
       {children}
     </dialog>
   );
-}
-
-/** Gives the focus to the page's content once the effect of a dialog removes or disables the button that has opened it. */
-function keepFocus(opener: Element | null): void {
-  const check = (): void => {
-    const { activeElement, body } = document;
-    if (activeElement === opener && !opener?.matches("body, :disabled")) return;
-    observer.disconnect();
-    if (document.hasFocus() && [body, opener].includes(activeElement))
-      document.getElementById("main")?.focus({ preventScroll: true });
-  };
-  const observer = new MutationObserver(check);
-  observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ["disabled"] });
-  check();
 }

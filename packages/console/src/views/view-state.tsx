@@ -69,6 +69,7 @@ export function namespaceView(namespace: string): View {
 interface ViewLinkProps {
   view: View;
   children: ReactNode;
+  id?: string;
   className?: string;
   title?: string;
   isCurrent?: boolean;
