@@ -40,7 +40,7 @@ export const shop: Shop = {
 
   // If charge throws, the order is tried again.
   billOrders: (worker, charge) =>
-    worker.run(({ value }) => charge(value), {
+    worker.run(charge, {
       onError: () => "negativeAcknowledge",
     }),
 };

@@ -256,6 +256,47 @@ it.each([
   expect(await page.locator("#letters").textContent()).toBe("1");
 });
 
+it("follows an order whose correction has another id, also if that fails again", async () => {
+  const { frame, click, counts, flows, sees } = await open();
+  await click("Fail an order");
+  for (const [id, card] of [
+    ["900001", "expired"],
+    ["1", "valid"],
+  ]) {
+    await eventually(counts).toMatchObject({ dead: 1, dismissed: 0 });
+    await frame.getByRole("link", { name: "Dead letters", exact: true }).click();
+    const letter = frame
+      .getByRole("table", { name: "Dead letters" })
+      .getByRole("row", { name: id === "1" ? "900001" : "expired" });
+    await letter.getByRole("link").click();
+    await frame.getByRole("link", { name: "Edit and resend" }).click();
+    await frame.getByLabel("id", { exact: true }).fill(id);
+    await frame.getByLabel("card", { exact: true }).fill(card);
+    await frame.getByRole("button", { name: "Send message" }).click();
+    await frame.getByText("The correction is sent").waitFor();
+  }
+  await sees(/Order \d+ was corrected, and a worker has charged it/);
+  await flows();
+  expect(await counts()).toMatchObject({ dead: 0, dismissed: 0, repeated: 0, lost: 0 });
+});
+
+it("keeps its brokers and repeats no order when the page gets no processor for a while", async () => {
+  const { page, counts, flows, admin } = await open();
+  await flows();
+  const opened = async () => (await admin("internalStats")).lastLedgerCreatedTimestamp;
+  const before = await opened();
+  // A session is in danger if the pause begins between its last keep-alive and its check, so each begins at another point.
+  for (const runningMs of [1500, 1700, 1900, 2100]) {
+    await page.evaluate(async (runningMs) => {
+      for (const endMs = performance.now() + 2500; performance.now() < endMs;);
+      await new Promise((resolve) => setTimeout(resolve, runningMs));
+    }, runningMs);
+  }
+  await flows();
+  expect(await counts()).toMatchObject({ repeated: 0 });
+  expect(await opened()).toBe(before);
+});
+
 it("counts only the open dead letters", async () => {
   const { page, frame, click, counts, flows } = await open();
   for (const dead of [1, 2]) {

@@ -1,4 +1,4 @@
-import type { Consumer, MessageId, PulsarClient, SubscriptionType, TopicDefinition } from "@pulsewire/client";
+import type { Consumer, Message, MessageId, PulsarClient, SubscriptionType, TopicDefinition } from "@pulsewire/client";
 
 export interface Order {
   id: number;
@@ -12,5 +12,5 @@ export interface Shop {
   readonly topics: { readonly orders: TopicDefinition<Order>; readonly billing: object };
   placeOrder(client: PulsarClient, order: Order): Promise<MessageId>;
   openWorker(client: PulsarClient, name: string, type: SubscriptionType): Promise<Consumer<Order>>;
-  billOrders(worker: Consumer<Order>, charge: (order: Order) => void): Promise<void>;
+  billOrders(worker: Consumer<Order>, charge: (order: Message<Order>) => void): Promise<void>;
 }

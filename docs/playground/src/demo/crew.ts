@@ -1,4 +1,4 @@
-import type { Consumer, PulsarClient, SubscriptionType } from "@pulsewire/client";
+import type { Consumer, Message, PulsarClient, SubscriptionType } from "@pulsewire/client";
 import { shop } from "../shop.ts";
 import type { Order } from "./contract.ts";
 import type { Journeys } from "./journeys.ts";
@@ -125,7 +125,9 @@ export class Crew {
     await this.adjust();
   }
 
-  #charge(worker: Worker, type: SubscriptionType, { id, customer, card }: Order): void {
+  #charge(worker: Worker, type: SubscriptionType, order: Message<Order>): void {
+    const { customer, card } = order.value;
+    const id = this.#tally.idOf(order);
     // A visitor can send any customer from the console.
     if (worker.open !== undefined && CUSTOMERS.includes(customer)) this.keys.set(customer, worker);
     const hasFailed = card === "expired";

@@ -28,8 +28,8 @@ export async function startDemo(): Promise<Demo> {
     bookies: 5,
     topics: shop.topics,
     settings: {
-      // Another broker takes over after 2 seconds instead of 30.
-      metadataStoreSessionTimeoutMillis: 2000,
+      // A browser can stop the page for minutes, which must not end the sessions of living nodes.
+      metadataStoreSessionTimeoutMillis: 86_400_000,
       // Auto-recovery would remove a dead bookie from the console's grid before the visitor has seen it.
       lostBookieRecoveryDelay: 15,
       // The cluster keeps the orders of the last minutes for the console, and frees the memory of older ones.
@@ -44,8 +44,12 @@ export async function startDemo(): Promise<Demo> {
   const client = t.createClient({ maxBackoffIntervalMs: 1000 });
   const brokers = new NodeGroup(
     t.cluster.brokers.map(({ urls }, i) => ({ id: urls.brokerId, faults: faults.broker(i) })),
+    faults.metadata,
   );
-  const bookies = new NodeGroup(t.cluster.bookies.map(({ id }) => ({ id, faults: faults.bookie(id) })));
+  const bookies = new NodeGroup(
+    t.cluster.bookies.map(({ id }) => ({ id, faults: faults.bookie(id) })),
+    faults.metadata,
+  );
   const link = linkTo(t, brokers, bookies);
   const tally = new Tally();
   const journeys = new Journeys();

@@ -8,7 +8,7 @@ import type { Order } from "./contract.ts";
 import type { Journeys } from "./journeys.ts";
 import { pause } from "./pause.ts";
 import { type Placement, placementIn } from "./placement.ts";
-import type { Position, Progress, Tally, Way } from "./tally.ts";
+import type { OrderMessage, Position, Progress, Tally, Way } from "./tally.ts";
 
 const TOPICS: Readonly<Record<Way, string>> = { orders: "orders", retries: "orders-billing-RETRY" };
 const INTERVAL_MS = 500;
@@ -119,10 +119,10 @@ export class Inspector {
     });
     while (await this.#reader.hasMessageAvailable()) {
       const letter = await this.#reader.readNext();
-      const orderId = orderIdOf(letter);
+      const orderId = this.#orderIdOf(letter);
       this.#openLetters.push({ messageId: letter.messageId, publishTime: letter.publishTime, orderId });
       if (orderId === undefined) continue;
-      this.#tally.deadLettered(orderId);
+      this.#tally.deadLettered(letter);
       this.#journeys.deadLettered(orderId);
     }
     if (this.#openLetters.length === 0) return;
@@ -150,8 +150,17 @@ export class Inspector {
       way,
       messageId: one.messageId,
       publishTime: one.publishTime,
-      orderId: orderIdOf(one),
+      orderId: this.#orderIdOf(one),
     }));
+  }
+
+  #orderIdOf(message: OrderMessage): number | undefined {
+    try {
+      return this.#tally.idOf(message);
+    } catch {
+      // A visitor has sent something that is not an order.
+      return undefined;
+    }
   }
 }
 
@@ -165,13 +174,4 @@ async function repeat(read: () => Promise<void>): Promise<never> {
 function positionIn(text: string): Position {
   const [ledgerId, entryId] = text.split(":");
   return { ledgerId: Number(ledgerId), entryId: Number(entryId) };
-}
-
-function orderIdOf(message: { readonly value: Order }): number | undefined {
-  try {
-    return message.value.id;
-  } catch {
-    // A visitor has sent something that is not an order.
-    return undefined;
-  }
 }

@@ -1,3 +1,7 @@
+import type { Message } from "@pulsewire/client";
+import { LETTER } from "@pulsewire/protocol/letters";
+import type { Order } from "./contract.ts";
+
 /** The place of an entry in its topic. */
 export interface Position {
   readonly ledgerId: number;
@@ -39,9 +43,17 @@ interface OpenOrder {
 
 const OPEN_ORDERS_MAX = 5000;
 
+/** The property in which a dead letter, and each copy of it, names the message that has failed first. */
+const ORIGIN = LETTER.originId;
+
+/** An order, its dead letter, or a copy of that letter. */
+export type OrderMessage = Pick<Message<Order>, "value" | "properties">;
+
 /** Counts what becomes of the orders. It forgets the charged ones. */
 export class Tally {
   readonly #open = new Map<number, OpenOrder>();
+  /** The id of each order that has had a dead letter, by the origin of that letter. */
+  readonly #failed = new Map<string | undefined, number>();
   #lastId = 0;
   #confirmed = 0;
   #repeated = 0;
@@ -52,6 +64,11 @@ export class Tally {
     const { sending, waiting, ...ended } = open;
     const sent = this.#lastId;
     return { sent, handled: sent - this.#open.size, waiting: sending + waiting, ...ended, repeated: this.#repeated };
+  }
+
+  /** Returns the id under which a message counts. A correction can have another id than the order that it replaces. */
+  idOf({ value, properties }: OrderMessage): number {
+    return this.#failed.get(properties[ORIGIN]) ?? value.id;
   }
 
   /** Returns what has become of an order of the shop. */
@@ -87,8 +104,11 @@ export class Tally {
     if (!this.#open.delete(id) && id >= 1 && id <= this.#lastId) this.#repeated++;
   }
 
-  deadLettered(id: number): void {
-    if (this.#open.has(id)) this.#open.set(id, { state: "dead", way: "orders" });
+  deadLettered(letter: OrderMessage): void {
+    const id = this.idOf(letter);
+    if (!this.#open.has(id)) return;
+    this.#open.set(id, { state: "dead", way: "orders" });
+    if (ORIGIN in letter.properties) this.#failed.set(letter.properties[ORIGIN], id);
   }
 
   /** Records that an order has no open letter any more. Without a `copy` for the workers, the letter was dismissed. */
