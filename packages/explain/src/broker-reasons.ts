@@ -9,12 +9,14 @@ import { comparePositionTexts, entryAfter, waiting } from "./text.ts";
 export const delayed: Rule = ({ stats, nextDueMs, nowMs }) => {
   const { msgBacklog, msgDelayed = 0 } = stats;
   if (msgDelayed === 0 || msgDelayed < msgBacklog) return undefined;
+  // A broker keeps counting delayed entries that were dropped, so a larger count says nothing about delivered ones.
+  if (msgDelayed > msgBacklog && (stats.unackedMessages ?? 0) > 0) return undefined;
   // Only the first messages are read. A later one can be due earlier.
   const which = msgBacklog <= PEEKED ? "The first one" : `One of the first ${PEEKED}`;
   const next = nextDueMs === undefined ? "" : ` ${which} is due in ${roughDuration(nextDueMs - nowMs)}.`;
   return {
     reason: "Delayed",
-    summary: `${waiting(msgDelayed)} for the delivery time that the producer has set.${next}`,
+    summary: `${waiting(msgBacklog)} for the delivery time that the producer has set.${next}`,
     remedy: "Wait, or check the delays that the producer sets.",
     evidence: { msgBacklog, msgDelayed, ...(nextDueMs === undefined ? {} : { "next delivery": isoTime(nextDueMs) }) },
   };

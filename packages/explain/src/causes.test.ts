@@ -80,6 +80,9 @@ function* causes(n, m) {
   yield flowing({ later: { msgBacklog: n } }, n, 70, "acknowledged");
   yield flowing({ later: { msgOutCounter: 70 + n } }, 90, 70 + n, "delivered");
   yield unknown({ stats: { msgDelayed: 89 } });
+  const dropped = { msgBacklog: n, msgDelayed: n + m };
+  yield [{ stats: dropped }, "Delayed", `${wait(n)} for the delivery time that the producer has set.`, dropped];
+  yield unknown({ stats: { msgDelayed: 91, unackedMessages: 1 } });
 
   for (const [count, which] of [
     [10, "The first one"],
