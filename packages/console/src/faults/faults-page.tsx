@@ -8,6 +8,7 @@ import {
   controlRequest,
   readControl,
 } from "../cluster/access/control.ts";
+import { problemOf } from "../cluster/access/problem.ts";
 import { useAction } from "../cluster/access/use-action.ts";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { HealthNotice } from "../topics/health-notice.tsx";
@@ -21,6 +22,13 @@ import { Notice } from "../ui/notice.tsx";
 /** Breaks parts of the cluster, to see how applications react. */
 export function FaultsPage(): ReactNode {
   const answer = useAnswer(["faults"], readControl, { everyMs: 1000 });
+  if (answer.error !== null && problemOf(answer.error).kind === "no-rights") {
+    return (
+      <Notice title="Only super users can start faults" tone="warn">
+        <p>A fault hits all tenants of the cluster. To start one, use the token of a super user.</p>
+      </Notice>
+    );
+  }
   return (
     <Loaded answer={answer} what="The list of faults">
       {(control) =>

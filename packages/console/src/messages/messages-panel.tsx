@@ -1,20 +1,18 @@
 import { formatBytes, formatCount } from "@pulsewire/runtime/units";
-import { toJsonLines } from "@pulsewire/workbench/messages/line-writer";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { hasId } from "@pulsewire/workbench/messages/written-id";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useEffect, useState } from "react";
 import { problemOf } from "../cluster/access/problem.ts";
 import { useSettled } from "../cluster/access/use-settled.ts";
-import type { FeedState } from "../cluster/messages/message-feed.ts";
-import { ActionButton } from "../ui/action-button.tsx";
+import { type FeedState, gapsOf } from "../cluster/messages/message-feed.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
-import { download } from "../ui/download.ts";
 import { FilterBar, useFilter } from "../ui/filter-bar.tsx";
 import { recentTime } from "../ui/format.ts";
-import { Loading, Notice } from "../ui/notice.tsx";
+import { Notice } from "../ui/notice.tsx";
 import { lineOf } from "../ui/payload.tsx";
 import { topicView, useViewState, useWholeViewState, ViewLink, type ViewState } from "../views/view-state.tsx";
+import { ExportButton } from "./export-button.tsx";
 import { MessageDetail, rowIdOf } from "./message-detail.tsx";
 import { nextPage, useStart } from "./start-choice.tsx";
 import { useStateColumn } from "./state-column.tsx";
@@ -33,7 +31,9 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   const [selected, select] = useViewState("message");
   const [, setAfter] = useViewState("after");
   const [isPaused, setPaused] = useState(false);
-  const { filter, problem } = useFilter(useSettled(filterText, 400), topic);
+  const settledText = useSettled(filterText, 400);
+  const isSettled = settledText === filterText;
+  const { filter, problem } = useFilter(settledText, topic);
   const entriesBack = Number(backText) || (filterText.trim() === "" ? BACK : FILTERED_BACK);
   const { reading: chosen, choice } = useStart(topic, entriesBack);
   const reading = problem === undefined ? chosen : INVALID_FILTER;
@@ -57,12 +57,12 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
           <button type="button" onClick={() => setPaused(!isPaused)}>
             {isPaused ? "Continue" : "Pause"}
           </button>
-          <ActionButton
-            isDisabled={state.messages.length === 0}
-            action={async () => download(`${topic.localName}.jsonl`, await toJsonLines(oldestFirst))}
-          >
-            Export
-          </ActionButton>
+          <ExportButton
+            topic={topic}
+            messages={oldestFirst}
+            gaps={gapsOf(state)}
+            isLoading={!isSettled || (!state.hasReadStored && !isPaused && state.error === undefined)}
+          />
         </FilterBar>
         {states.choice}
         {warning !== undefined && (
@@ -70,6 +70,7 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
             {warning}
           </p>
         )}
+        {"start" in reading && <FeedStatus state={state} isPaused={isPaused} />}
         {state.notes.map((note) => (
           <p key={note} className="soft filter-help">
             {note}
@@ -92,18 +93,16 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
             <ChangedView topic={topic} change={nextPage(reading, state.messages)} className="button">
               Show later messages
             </ChangedView>
-            <span className="soft">
-              The list and its export have the first {formatCount(state.messages.length)} messages.
-            </span>
+            <span className="soft">The list has the first {formatCount(state.messages.length)} messages.</span>
           </p>
         )}
         {!isForward && state.matched > state.messages.length && (
           <p className="foot soft">
-            The list and its export have the newest {formatCount(state.messages.length)} of {formatCount(state.matched)}{" "}
-            messages. Use a filter, or <code>pulsewire tail</code> for all of them.
+            The list has the newest {formatCount(state.messages.length)} of {formatCount(state.matched)} messages. Use a
+            filter, or <code>pulsewire tail</code> for all of them.
           </p>
         )}
-        {!state.isWhole && state.isOpen && (
+        {!state.isWhole && state.hasReadStored && (
           <p className="row foot">
             <button type="button" onClick={() => setBack(String(entriesBack * 10))}>
               {filterText.trim() === "" ? "Show older messages" : "Search older messages"}
@@ -121,6 +120,27 @@ export function MessagesPanel({ topic }: { topic: TopicRef }): ReactNode {
   );
 }
 
+/** Says that the list is not complete yet, and why. */
+function FeedStatus({ state, isPaused }: { state: FeedState; isPaused: boolean }): ReactNode {
+  const { error, messages, hasReadStored, read } = state;
+  if (error !== undefined) {
+    return (
+      messages.length > 0 && (
+        <p className="warn filter-help" role="status">
+          The list can lack messages: {problemOf(error).message}
+        </p>
+      )
+    );
+  }
+  if (hasReadStored) return null;
+  return (
+    <p className="soft filter-help" role="status">
+      {isPaused ? "Paused before the end of the stored messages." : "Loading the stored messages …"}{" "}
+      {read > 0 && <span aria-hidden>{formatCount(read)} read so far.</span>}
+    </p>
+  );
+}
+
 interface MessagesProps {
   topic: TopicRef;
   state: FeedState;
@@ -132,7 +152,7 @@ interface MessagesProps {
 
 function Messages({
   topic,
-  state: { messages, error, read, isOpen, isWhole },
+  state: { messages, error, read, hasReadStored, isWhole },
   stateColumn,
   selected,
   isFiltered,
@@ -161,7 +181,7 @@ function Messages({
       </Notice>
     );
   }
-  if (!isOpen) return <Loading />;
+  if (!hasReadStored) return null;
   if (isFiltered && read > 0)
     return <Notice title={`None of the last ${formatCount(read)} messages matches the filter`} />;
   return (

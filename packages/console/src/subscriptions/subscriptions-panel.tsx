@@ -12,6 +12,7 @@ import { ENTRY_HELP, entryCount, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useFeatures } from "../views/page.ts";
+import { DroppedDelays, delayedText } from "./delayed-entries.tsx";
 import { LetterLinks } from "./letter-links.tsx";
 import { NewSubscriptionDialog } from "./new-subscription-dialog.tsx";
 import { SubscriptionActions } from "./subscription-actions.tsx";
@@ -69,7 +70,7 @@ interface SubscriptionCardProps {
 
 function SubscriptionCard({ topic, name, subscription, history, partitions }: SubscriptionCardProps): ReactNode {
   const { subscriptionSections } = useFeatures();
-  const { consumers, msgBacklog, type, msgDelayed } = subscription;
+  const { consumers, msgBacklog, type } = subscription;
   return (
     <section className="card" aria-label={`Subscription ${name}`}>
       <header>
@@ -81,19 +82,22 @@ function SubscriptionCard({ topic, name, subscription, history, partitions }: Su
             {entryCount(msgBacklog)} behind
           </span>
           {msgBacklog > 0 && <WaitingAge topic={topic} partitions={partitions} name={name} />}
-          {msgDelayed > 0 && ` · ${entryCount(msgDelayed)} delayed`}
+          {delayedText(subscription)}
         </span>
         <span className="space" />
         {topic.isPersistent && (
-          <SubscriptionActions
-            topic={topic}
-            partitions={partitions}
-            subscription={name}
-            hasBacklog={msgBacklog > 0}
-            hasConsumers={consumers.length > 0}
-          />
+          <div className="row">
+            <SubscriptionActions
+              topic={topic}
+              partitions={partitions}
+              subscription={name}
+              hasBacklog={msgBacklog > 0}
+              hasConsumers={consumers.length > 0}
+            />
+          </div>
         )}
       </header>
+      <DroppedDelays topic={topic} stats={subscription} />
       <LetterLinks topic={topic} subscription={name} />
       <Suspense>
         {subscriptionSections.map(({ id, Content }) => (

@@ -56,23 +56,17 @@ it.for([
     sent.push(...values.filter((value) => value.startsWith("keep")));
   }
   await view.open(`topic/messages?topic=orders&filter=keep&start=${from}`);
-  const exportOf = async (): Promise<string[]> => {
-    const [download] = await Promise.all([page.waitForEvent("download"), button("Export").click()]);
+  const exportOf = async (count: number): Promise<string[]> => {
+    await button("Export…").click();
+    const verb = `Export ${count.toLocaleString("en")} messages`;
+    const [download] = await Promise.all([page.waitForEvent("download"), button(verb).click()]);
     const lines = readFileSync(await download.path(), "utf8").trim();
     return lines.split("\n").map((line) => JSON.parse(line).value);
   };
   const exported: string[] = [];
   const later = page.getByRole("link", { name: "Show later messages" });
   for (const count of [2000, 2000, sent.length - 4000]) {
-    // A full page has settled when all its readers have stopped or caught up.
-    let before: string[] = [];
-    const isSettled = async (): Promise<boolean> => {
-      const earlier = before;
-      before = await exportOf();
-      return before.length === count && before.join() === earlier.join();
-    };
-    await expect.poll(isSettled, { ...PATIENCE, interval: 1000 }).toBe(true);
-    exported.push(...before);
+    exported.push(...(await exportOf(count)));
     if (count === 2000) await later.click();
   }
   expect(exported.toSorted()).toEqual(sent.toSorted());

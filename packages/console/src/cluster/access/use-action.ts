@@ -19,6 +19,8 @@ export interface Run {
   readonly state: "running" | "done" | "stopped" | "failed";
   readonly note?: ReactNode;
   readonly failure?: string;
+  /** A failure stays on the page, although its cause can have ended since. */
+  readonly failedAtMs?: number;
   readonly stop: (() => void) | undefined;
 }
 
@@ -66,7 +68,8 @@ export function useAction(onDone?: () => void): Action {
       change({ state: controller.signal.aborted ? "stopped" : "done" });
     } catch (error) {
       const { kind, message } = problemOf(error);
-      change({ state: "failed", failure: kind === "gone" ? `${message}. It can still take effect.` : message });
+      const failure = kind === "gone" ? `${message}. It can still take effect.` : message;
+      change({ state: "failed", failure, failedAtMs: Date.now() });
     }
     // A failed task can have changed the cluster too.
     refresh();

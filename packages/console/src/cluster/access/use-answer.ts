@@ -47,7 +47,7 @@ export function useAnswer<T>(
 }
 
 /** The answers that a change of the cluster can outdate. */
-const CHANGING = ["tenants", "namespaces", "topics", "topic", "schemas", "policies", "open-letters"];
+const CHANGING = ["tenants", "namespaces", "topics", "topic", "schemas", "policies", "open-letters", "explanation"];
 
 /** Returns the function that asks for the shown answers again, after the page has changed the cluster. */
 export function useRefresh(): () => void {

@@ -2,7 +2,7 @@ import type { MessageId } from "@pulsewire/client";
 import type { WrittenId } from "@pulsewire/workbench/messages/written-id";
 import { ENTRIES_PER_SIDE } from "@pulsewire/workbench/subscriptions/time-search";
 import { entriesBefore } from "@pulsewire/workbench/topics/entries-before";
-import { entriesOf, ledgerSizes, positionAt } from "@pulsewire/workbench/topics/positions";
+import { entriesOf, ledgerSizes, type Position, positionAt } from "@pulsewire/workbench/topics/positions";
 import { compactedOf, offloadedOf } from "@pulsewire/workbench/topics/stored-data";
 import type { Cluster } from "../access/cluster.ts";
 
@@ -31,6 +31,8 @@ export interface Opening {
   /** Whether a list of the newest messages leaves out older ones. */
   readonly hasOlder: boolean;
   readonly notes: readonly string[];
+  /** The last stored entry. Undefined if the log has none. */
+  readonly end?: Position | undefined;
 }
 
 /** @param after The last message of the partition that an earlier page has listed. */
@@ -65,9 +67,15 @@ export async function openingOf(
   const { ledgerId = -1, entryId = -1, batchIndex = -1 }: Partial<WrittenId> = place ?? {};
   const startMessageId = MessageId.of({ ledgerId, entryId, batchIndex });
   const first: Leg = place ? { startMessageId, startMessageIdInclusive: !after } : whole;
-  if (start.kind === "compacted") return { legs: [{ ...first, readCompacted: true }], hasOlder: false, notes };
+  const end = positionAt(sizes, all - 1);
+  if (start.kind === "compacted") return { legs: [{ ...first, readCompacted: true }], hasOlder: false, notes, end };
   const hasOlder = start.kind === "newest" && (skipped > 0 || compacted > Math.max(COMPACTED_MAX, start.entriesBack));
   const endLedgerId = sizes[0]?.ledgerId ?? Number.POSITIVE_INFINITY;
   const startsInLog = compacted === 0 || hasOlder || ledgerId >= endLedgerId;
-  return { legs: startsInLog ? [first] : [{ ...first, readCompacted: true, endLedgerId }, whole], hasOlder, notes };
+  return {
+    legs: startsInLog ? [first] : [{ ...first, readCompacted: true, endLedgerId }, whole],
+    hasOlder,
+    notes,
+    end,
+  };
 }

@@ -5,7 +5,7 @@ import { parseTopic, partitionIndex } from "@pulsewire/workbench/topics/topic-na
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { readCopies } from "../subscriptions/letter-copies.ts";
 import { openingOf } from "./feed-start.ts";
-import { BYTES_MAX, MESSAGES_MAX, MessageFeed } from "./message-feed.ts";
+import { BYTES_MAX, type FeedState, gapsOf, MESSAGES_MAX, MessageFeed } from "./message-feed.ts";
 
 const TOPIC = parseTopic("a/b/t");
 const NO_DATA = new Uint8Array(0);
@@ -46,6 +46,7 @@ function clusterWith(logs, compacted = []) {
         const { ledgerId, entryId, publishTime, failure, properties = {}, data = NO_DATA, producerName = "p" } = entry;
         delete entry.failure;
         if (failure) throw failure;
+        await entry.arrival;
         const messageId = MessageId.of({ ledgerId, entryId, partition: partitionIndex(topic) });
         const stored = { ledgerId, entryId, entry: { metadata: { producerName, sequenceId: entryId, publishTime } } };
         return { ...stored, topic, messageId, publishTime, properties, data, producerName, hasNullValue: true };
@@ -96,7 +97,9 @@ function page(ids, fields = {}) {
     ids,
     read: count,
     matched: count,
-    isOpen: true,
+    hasReadStored: true,
+    hasEarlierPage: fields.notes === NEXT_PAGE,
+    unreadPartitions: 0,
     isWhole: true,
     hasLater: false,
     notes: [],
@@ -177,6 +180,60 @@ test("keeps as many messages as a page has room for, at the end where its list s
   expect(await listed(clusterWith([large]), newest(3))).toEqual(page("1:2 1:1", { read: 3, matched: 3 }));
   const huge = ledger(1, [1, 2], { data: BYTES_MAX + 1 });
   expect(await listed(clusterWith([huge]), OLDEST)).toEqual(page("1:0", { read: 2, matched: 2, hasLater: true }));
+});
+
+/** Resolves with the ids and the gaps of a feed's list: first, and after each step. */
+async function gapsAfter(cluster, start, steps = [], after = []) {
+  let state: FeedState;
+  const onChange = (next) => (state = next);
+  const feed = new MessageFeed(cluster, { topic: TOPIC, start, after, matches: () => true, onChange });
+  const seen = [];
+  for (const step of [() => undefined, ...steps]) {
+    await step();
+    await vi.dynamicImportSettled();
+    await vi.advanceTimersByTimeAsync(500);
+    seen.push([state.messages.length, ...gapsOf(state)]);
+  }
+  feed.close();
+  return seen;
+}
+
+const UNREAD = "Not all stored messages have been read yet.";
+
+test("has read the stored messages only when the slowest partition has", async () => {
+  const logs = [ledger(1, [1, 2]), ledger(2, [3, 4, 5]), []];
+  const { promise, resolve } = Promise.withResolvers();
+  logs[1][2].arrival = promise;
+  expect(await gapsAfter(clusterWith(logs), OLDEST, [resolve])).toEqual([[4, UNREAD], [5]]);
+});
+
+test("has read the stored messages of a topic that always has more", async () => {
+  const log = ledger(1, [1, 2, 3, 4]);
+  log[3].arrival = new Promise(() => undefined);
+  const cluster = clusterWith([log]);
+  cluster.admin.topics.internalStats = clusterWith([log.slice(0, 2)]).admin.topics.internalStats;
+  expect(await gapsAfter(cluster, OLDEST)).toEqual([[3]]);
+});
+
+test("reports the failure of one partition until that partition is read", async () => {
+  const logs = [ledger(1, [1, 2]), ledger(2, [3])];
+  logs[0][1].failure = "lost";
+  expect(await gapsAfter(clusterWith(logs), OLDEST, [() => vi.advanceTimersByTimeAsync(2000)])).toEqual([
+    [2, "A part of the topic cannot be read.", UNREAD],
+    [3],
+  ]);
+});
+
+test.each([
+  [newest(2003), 1, [], [2000, "The list has dropped the oldest 3 of 2,003 messages."]],
+  [newest(7), 1, [], [7, "The topic has older messages, which have not been read."]],
+  [OLDEST, 1, [], [2000, "Later messages are on the next pages."]],
+  [OLDEST, 1, ["1:1999:-1"], [3, "Earlier messages are on the previous pages."]],
+  [from(1, 1998), 1, [], [5]],
+  [from(1, 2002), 102, [], [100, "The list leaves out 2 of the partitions."]],
+])("names what a list from %j with %i partitions lacks", async (start, partitions, after, expected) => {
+  const cluster = clusterWith(Array(partitions).fill(ledger(1, Array(MESSAGES_MAX + 3).fill(1))));
+  expect(await gapsAfter(cluster, start, [], after)).toEqual([expected]);
 });
 
 test("finds the letters of each original, however the reads divide the topic", async () => {

@@ -1,9 +1,11 @@
 import type { MessageId, Reader } from "@pulsewire/client";
 import { EXISTING_TOPIC } from "@pulsewire/protocol/reserved-names";
+import { formatCount } from "@pulsewire/runtime/units";
 import { openViewer } from "@pulsewire/workbench/messages/read-message";
 import { type SeenMessage, seenMessage, type Written } from "@pulsewire/workbench/messages/seen-message";
 import { parseId } from "@pulsewire/workbench/messages/written-id";
 import { CONSOLE_SUBSCRIPTION } from "@pulsewire/workbench/topics/own-subscriptions";
+import { comparePositions, type Position } from "@pulsewire/workbench/topics/positions";
 import { partitionIndex, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import type { Cluster } from "../access/cluster.ts";
 import { type FeedStart, type Leg, openingOf } from "./feed-start.ts";
@@ -43,15 +45,19 @@ export interface FeedState {
   readonly read: number;
   /** The number of those that match the filter. A page keeps only some. */
   readonly matched: number;
-  /** Whether the stored messages have begun to arrive, or there are none. */
-  readonly isOpen: boolean;
+  /** Whether the feed has read the messages that were stored at its start, as far as the list has room for them. */
+  readonly hasReadStored: boolean;
   /** Whether the feed began with the first message of the topic. */
   readonly isWhole: boolean;
   /** Whether the list is sorted oldest first, and has no room for later messages. */
   readonly hasLater: boolean;
+  /** Whether the feed continues an earlier page. */
+  readonly hasEarlierPage: boolean;
+  /** The number of partitions that the feed leaves out, because there are too many. */
+  readonly unreadPartitions: number;
   /** What the user should know about the stored data. */
   readonly notes: readonly string[];
-  /** Why the topic cannot be read. It is tried again. */
+  /** Why the topic, or one of its partitions, cannot be read. It is tried again. */
   readonly error: unknown;
 }
 
@@ -59,18 +65,37 @@ export const EMPTY_FEED: FeedState = {
   messages: [],
   read: 0,
   matched: 0,
-  isOpen: false,
+  hasReadStored: false,
   isWhole: false,
   hasLater: false,
+  hasEarlierPage: false,
+  unreadPartitions: 0,
   notes: [],
   error: undefined,
 };
+
+/** Returns a sentence for each kind of message that the list lacks, although its start and its filter select it. */
+export function gapsOf(state: FeedState): string[] {
+  const { messages, matched, hasLater, unreadPartitions } = state;
+  const dropped = hasLater ? 0 : matched - messages.length;
+  return [
+    state.error !== undefined && "A part of the topic cannot be read.",
+    !state.hasReadStored && "Not all stored messages have been read yet.",
+    !state.isWhole && "The topic has older messages, which have not been read.",
+    dropped > 0 && `The list has dropped the oldest ${formatCount(dropped)} of ${formatCount(matched)} messages.`,
+    state.hasEarlierPage && "Earlier messages are on the previous pages.",
+    hasLater && "Later messages are on the next pages.",
+    unreadPartitions > 0 && `The list leaves out ${formatCount(unreadPartitions)} of the partitions.`,
+  ].filter((gap) => gap !== false);
+}
 
 /** How far a reader has come, so that a new one continues there. */
 interface Progress {
   id?: MessageId | undefined;
   /** The latest publish time so far. */
   timeMs: number;
+  /** The last entry that was stored at the start. A busy topic always has more messages, so loading ends behind it. */
+  readonly end: Position | undefined;
 }
 
 /**
@@ -82,6 +107,10 @@ export class MessageFeed {
   readonly #options: FeedOptions;
   readonly #readers = new Set<Reader<Written>>();
   readonly #ended = new AbortController();
+  /** The partitions whose stored messages are still being read. Undefined until the partitions are known. */
+  #loading: Set<string> | undefined;
+  /** The present error of the topic, and of each partition. */
+  readonly #errors = new Map<string, unknown>();
   #state: FeedState = { ...EMPTY_FEED, isWhole: true };
   #arrived: Listed[] = [];
   /** The oldest message for which a list that is sorted oldest first has no room. */
@@ -110,7 +139,7 @@ export class MessageFeed {
     const { topic, start, after, partition: only } = this.#options;
     if (after.length > 0)
       this.#note("This page continues the list. The browser's Back button shows the previous page.");
-    await this.#repeat(async () => {
+    await this.#repeat(topic.name, async () => {
       const client = await this.#cluster.client();
       const all = partitionIndex(topic.name) >= 0 ? [topic.name] : await client.getPartitionsForTopic(topic.name);
       const partitions = only === undefined ? all : all.slice(only, only + 1);
@@ -120,20 +149,23 @@ export class MessageFeed {
       // A role without this permission still sees JSON, Avro, texts and bytes.
       const versions = await this.#cluster.admin.schemas.list(topic.name).catch(() => []);
       this.#hasProtobuf = versions.some(({ type, data }) => `${type} ${data}`.includes("PROTOBUF"));
-      for (const partition of partitions.slice(0, PARTITIONS_MAX)) {
-        void this.#repeat(() => this.#readPartition(partition));
-      }
+      const read = partitions.slice(0, PARTITIONS_MAX);
+      this.#loading = new Set(read);
+      this.#errors.clear();
+      this.#change({ hasEarlierPage: after.length > 0, unreadPartitions: partitions.length - read.length });
+      for (const partition of read) void this.#repeat(partition, () => this.#readPartition(partition));
     });
   }
 
   /** Runs a task until it succeeds or the feed is closed. */
-  async #repeat(task: () => Promise<void>): Promise<void> {
+  async #repeat(name: string, task: () => Promise<void>): Promise<void> {
     while (!this.#ended.signal.aborted) {
       try {
         return await task();
       } catch (error) {
         if (this.#ended.signal.aborted) return;
-        this.#change({ error });
+        this.#errors.set(name, error);
+        this.#change();
         await new Promise((resolve) => setTimeout(resolve, RECOVERY_MS));
       }
     }
@@ -142,14 +174,15 @@ export class MessageFeed {
   async #readPartition(partition: string): Promise<void> {
     const { start, after } = this.#options;
     const place = after.map((text) => parseId(text, true)).find((id) => id?.partition === partitionIndex(partition));
-    const { legs, hasOlder, notes } = await openingOf(this.#cluster, partition, start, place);
+    const { legs, hasOlder, notes, end } = await openingOf(this.#cluster, partition, start, place);
     if (hasOlder) this.#state = { ...this.#state, isWhole: false };
     for (const note of notes) this.#note(note);
-    const last: Progress = { timeMs: 0 };
+    const last: Progress = { timeMs: 0, end };
     for (const leg of legs) {
       last.id = undefined;
-      await this.#repeat(() => this.#follow(partition, leg, last));
+      await this.#repeat(partition, () => this.#follow(partition, leg, last));
     }
+    this.#loaded(partition);
   }
 
   async #follow(partition: string, { endLedgerId, ...start }: Leg, last: Progress): Promise<void> {
@@ -168,9 +201,13 @@ export class MessageFeed {
     this.#readers.add(reader);
     try {
       if (this.#ended.signal.aborted) return await reader.close();
-      this.#change({ error: undefined });
-      if (!this.#options.topic.isPersistent || !(await reader.hasMessageAvailable())) this.#change({ isOpen: true });
-      while (endLedgerId === undefined || (await reader.hasMessageAvailable())) {
+      if (this.#errors.delete(partition)) this.#change();
+      if (!this.#options.topic.isPersistent) this.#loaded(partition);
+      for (;;) {
+        if (this.#loading?.has(partition) && !(await reader.hasMessageAvailable())) {
+          if (endLedgerId !== undefined) return;
+          this.#loaded(partition);
+        }
         const message = await reader.readNext({ signal: this.#ended.signal });
         last.id = message.messageId;
         last.timeMs = Math.max(last.timeMs, message.publishTime);
@@ -178,11 +215,18 @@ export class MessageFeed {
         if (endLedgerId !== undefined && seen.ledgerId >= endLedgerId) return;
         if (this.#cut !== undefined && byAge(seen, this.#cut) > 0) return;
         this.#add(seen);
+        // Without a log, the stored messages are those of the compacted ledger.
+        const isNew = last.end === undefined ? !start.readCompacted : comparePositions(seen, last.end) > 0;
+        if (isNew) this.#loaded(partition);
       }
     } finally {
       this.#readers.delete(reader);
       void reader.close().catch(() => undefined);
     }
+  }
+
+  #loaded(partition: string): void {
+    if (this.#loading?.delete(partition) && this.#loading.size === 0) this.#change();
   }
 
   #note(note: string): void {
@@ -197,18 +241,26 @@ export class MessageFeed {
       this.#arrived.push(message);
     }
     if (this.#arrived.length > MESSAGES_MAX * 2) this.#arrived = this.#kept(this.#arrived);
-    this.#timer ??= setTimeout(() => this.#change({ isOpen: true }), COLLECTING_MS);
+    this.#timer ??= setTimeout(() => this.#change(), COLLECTING_MS);
   }
 
-  #change(part: Partial<FeedState>): void {
+  #change(part: Partial<FeedState> = {}): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     if (this.#ended.signal.aborted) return;
     const messages =
       this.#arrived.length === 0 ? this.#state.messages : this.#kept([...this.#arrived, ...this.#state.messages]);
     this.#arrived = [];
-    const hasLater = this.#cut !== undefined;
-    this.#state = { ...this.#state, messages, hasLater, read: this.#read, matched: this.#matched, ...part };
+    this.#state = {
+      ...this.#state,
+      messages,
+      read: this.#read,
+      matched: this.#matched,
+      hasReadStored: this.#loading?.size === 0,
+      hasLater: this.#cut !== undefined,
+      error: this.#errors.values().next().value,
+      ...part,
+    };
     this.#options.onChange(this.#state);
   }
 
