@@ -35,7 +35,14 @@ module.exports = {
   "packages/client/src/consuming/partition": [".", "intake", "chunks position", "acknowledging", "wire", "entries"],
   "packages/client/src/producing": [".", "partition", "options"],
 
-  "packages/workbench/src": ["definitions filter letters", "messages schemas subscriptions", "topics", "admin", "."],
+  "packages/workbench/src": [
+    "queues",
+    "definitions filter letters",
+    "messages schemas subscriptions",
+    "topics",
+    "admin",
+    ".",
+  ],
 
   "packages/tools/src": [
     "commands",

@@ -1,4 +1,5 @@
 // How a job queue names its topics, and the records and properties that it stores.
+import { deadLetterTopic, retryLetterTopic } from "./letters.ts";
 
 /** The subscription of every job queue. */
 export const QUEUE_SUBSCRIPTION = "workers";
@@ -41,3 +42,48 @@ export const MERGE_KEY_PREFIX = "merge:";
 
 /** The property of the message that removes such a record after a successful call. It says which jobs the call stands for. */
 export const COVER_PROPERTY = "COVER";
+
+/** What one of a queue's five topics stores: the jobs of a state, or the records of the workers. */
+export type QueuePart = "waiting" | "delayed" | "retrying" | "failed" | "records";
+
+/** Returns the names of a queue's topics. */
+export function queueTopics(queue: string): Record<QueuePart, string> {
+  return {
+    waiting: queue,
+    delayed: queue + DELAYED_SUFFIX,
+    retrying: retryLetterTopic(queue, QUEUE_SUBSCRIPTION),
+    failed: deadLetterTopic(queue, QUEUE_SUBSCRIPTION),
+    records: queue + STARTS_SUFFIX,
+  };
+}
+
+/** Returns the queue that a topic belongs to by its name, if `isQueue` confirms that there is such a queue. */
+export function queueByName(topic: string): { queue: string; part: QueuePart } {
+  const [part, suffix] = Object.entries(queueTopics("")).find(([, own]) => own && topic.endsWith(own)) ?? [];
+  return suffix
+    ? { queue: topic.slice(0, -suffix.length), part: part as QueuePart }
+    : { queue: topic, part: "waiting" };
+}
+
+/** The statistics of a subscription. */
+type Markable = { readonly subscriptionProperties?: Readonly<Record<string, string>> | undefined } | undefined;
+
+/** Returns whether `pulsewire apply` has marked the subscription of a queue's workers. */
+export function hasQueueMark(workers: Markable): boolean {
+  return workers?.subscriptionProperties?.[QUEUE_MARK] === "true";
+}
+
+/** What a program can learn of a cluster. It answers `undefined` if it cannot tell. */
+export interface QueueSigns {
+  exists(topic: string): boolean | undefined | Promise<boolean | undefined>;
+  isMarked(queue: string): boolean | undefined | Promise<boolean | undefined>;
+}
+
+/**
+ * Resolves with whether a topic is a queue, or with `undefined` if the signs do not tell. A queue has the mark of `apply`, or
+ * the records of its workers beside it, which is all that a queue of Pulsewire 0.7.0 has.
+ */
+export async function isQueue(topic: string, signs: QueueSigns): Promise<boolean | undefined> {
+  const hasRecords = await signs.exists(topic + STARTS_SUFFIX);
+  return hasRecords || (await signs.isMarked(topic)) || hasRecords;
+}

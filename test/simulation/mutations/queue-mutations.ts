@@ -129,8 +129,8 @@ export const QUEUE_MUTATIONS: readonly Mutation[] = [
   ]),
   defect("clear reminders", "clearing the waiting jobs removes long delays", [
     REMOVING,
-    "!isReminder && batchIndex <= 0",
-    "batchIndex <= 0",
+    "{ ...choice, isWanted }",
+    "choice",
   ]),
   defect("remove all retries", "removing one job takes others along", [
     REMOVING,

@@ -1,6 +1,15 @@
-import { QUEUE_SUBSCRIPTION, REMOVING_CONSUMER } from "@pulsewire/protocol/queues";
-import { cursorOf, entriesUpTo, ledgerSizes, openRuns, parsePosition } from "../inspection/positions.ts";
-import { stretchesOf } from "../letters/stretches.ts";
+import { RETURNED } from "@pulsewire/protocol/letters";
+import { hasQueueMark, QUEUE_SUBSCRIPTION, REMOVING_CONSUMER } from "@pulsewire/protocol/queues";
+import {
+  cursorOf,
+  entriesIn,
+  entriesOf,
+  entriesUpTo,
+  ledgerSizes,
+  openRuns,
+  parsePosition,
+} from "../inspection/positions.ts";
+import { ifExists } from "../inspection/requests.ts";
 import type { ConsumerStats, SubscriptionStats } from "../resources/stats.ts";
 import type { StoredMessage } from "../resources/stored-message.ts";
 import type { QueueStatus } from "./job-states.ts";
@@ -9,24 +18,71 @@ import type { QueueAccess } from "./queue-access.ts";
 /** Time in ms after which the age of a job counts as unknown. */
 const PEEK = { timeoutMs: 3000 } as const;
 
+/** A connected worker. */
+export interface QueueWorker {
+  readonly name: string;
+  readonly address: string;
+  readonly clientVersion: string;
+  readonly connectedSince: string;
+  /** A lower bound for its running calls. */
+  readonly running: number;
+  /** Whether it reads the topic of long delays. One that does not, such as a worker of 0.7.0, may also ignore a pause. */
+  readonly readsDelayed: boolean;
+}
+
+/** What the broker's statistics say of a queue. */
+export interface QueueSurvey {
+  readonly status: QueueStatus;
+  readonly workers: readonly QueueWorker[];
+  /** Whether the queue has the mark of `pulsewire apply`. */
+  readonly isMarked: boolean;
+}
+
 /** Counts the jobs of a queue from the broker's statistics. */
-export async function statusOf(queue: QueueAccess): Promise<QueueStatus> {
-  const [own, delayed, retrying, [failed]] = await Promise.all([
+export async function surveyOf(queue: QueueAccess): Promise<QueueSurvey> {
+  const [own, delayed, retrying, failed] = await Promise.all([
     queue.requireQueue(),
     queue.subscriptionIn("delayed"),
     queue.subscriptionIn("retrying"),
-    stretchesOf(queue, [queue.topics.failed]),
+    countFailed(queue),
   ]);
   const waiting = unheldIn(own);
-  return {
+  const workers = workersOf(own, delayed, retrying);
+  const status = {
     waiting,
     running: heldIn(own) + heldIn(delayed) + heldIn(retrying),
     delayed: unheldIn(delayed),
     retrying: unheldIn(retrying),
-    failed: failed?.entries ?? 0,
+    failed,
     oldestWaitingMs: waiting === 0 ? undefined : await oldestWaitingMs(queue, heldIn(own)),
-    workers: workersIn(own).length,
+    workers: workers.length,
   };
+  return { status, workers, isMarked: hasQueueMark(own) };
+}
+
+/** Resolves with the number of failed jobs. It takes one request. */
+export async function countFailed({ admin, topics }: Pick<QueueAccess, "admin" | "topics">): Promise<number> {
+  const log = await ifExists(admin.topics.internalStats(topics.failed));
+  if (log === undefined) return 0;
+  const returned = cursorOf(log.cursors, RETURNED);
+  return returned === undefined ? entriesOf(ledgerSizes(log)) : entriesIn(openRuns(ledgerSizes(log), returned));
+}
+
+/** A worker has one name in all its topics. If several have the same name, their order pairs their consumers. */
+function workersOf(own: SubscriptionStats, ...others: (SubscriptionStats | undefined)[]): QueueWorker[] {
+  const unpaired = others.map((one) => Map.groupBy(one ? workersIn(one) : [], ({ consumerName }) => consumerName));
+  return workersIn(own).map((consumer) => {
+    const [delayed, retrying] = unpaired.map((byName) => byName.get(consumer.consumerName)?.shift());
+    const held = [consumer, delayed, retrying].map((one) => Math.max(0, one?.unackedMessages ?? 0));
+    return {
+      name: consumer.consumerName ?? "",
+      address: consumer.address?.replace(/^\//, "") ?? "",
+      clientVersion: consumer.clientVersion ?? "",
+      connectedSince: consumer.connectedSince ?? "",
+      running: held.reduce((sum, count) => sum + count),
+      readsDelayed: delayed !== undefined,
+    };
+  });
 }
 
 function workersIn({ consumers }: SubscriptionStats): ConsumerStats[] {

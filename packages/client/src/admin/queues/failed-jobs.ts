@@ -1,15 +1,11 @@
 import { QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
-import { PulsarError } from "../../errors/errors.ts";
-import type { ParsedJobId } from "../../messages/job-id.ts";
 import { parseTopic } from "../inspection/topic-name.ts";
 import { type Letter, nameOf } from "../letters/letter.ts";
 import { type Returning, returnLetters } from "../letters/return-letters.ts";
-import { type Stretch, wholeStretch } from "../letters/stretches.ts";
-import { findJob } from "./finding.ts";
+import { wholeStretch } from "../letters/stretches.ts";
+import type { JobChoice } from "./job-choice.ts";
 import { missingSubscription, type QueueAccess } from "./queue-access.ts";
 import type { StoredJob } from "./stored-job.ts";
-
-type FailedJob = Letter<StoredJob>;
 
 /** Retries and dismisses the dead letters of a queue. */
 export class FailedJobs {
@@ -21,50 +17,46 @@ export class FailedJobs {
     this.#queue = queue;
   }
 
-  /** Retries one job, or all without an id. Resolves with their number. */
-  async retry(id: ParsedJobId | undefined): Promise<number> {
+  /** Resolves with the number of retried jobs, and of those that stay because they cannot be decrypted. */
+  async retry(choice: JobChoice, correction?: Returning["correction"]): Promise<{ retried: number; sealed: number }> {
     const queue = this.#queue;
-    const found = id && (await findJob(queue, id, "failed"));
-    if ((found ?? (await queue.stretchesOf("failed"))).length === 0) return 0;
-    const { retrying, failed } = queue.topics;
+    if ((choice.stretches ?? (await queue.stretchesOf("failed"))).length === 0) return { retried: 0, sealed: 0 };
+    const { retrying } = queue.topics;
     if ((await queue.subscriptionIn("retrying")) === undefined) throw missingSubscription(retrying);
     let sealed = 0;
-    const count = await this.#return(found, { to: parseTopic(retrying) }, ({ content }) => {
-      const canCopy = content.kind !== "encrypted";
+    const isWanted = (job: Letter<StoredJob>): boolean => {
+      if (choice.isWanted?.(job) === false) return false;
+      const canCopy = job.content.kind !== "encrypted";
       if (!canCopy) sealed++;
       return canCopy;
-    });
-    if (sealed === 0) return count;
-    throw new PulsarError(
-      "CryptoError",
-      `encrypted jobs stay in ${failed} (retried: ${count}, left: ${sealed}); ` +
-        "give the queue a cryptoKeyReader with their private key",
-    );
+    };
+    const how = { to: parseTopic(retrying), ...(correction && { correction }) };
+    return { retried: await this.#return({ ...choice, isWanted }, how), sealed };
   }
 
-  /** Dismisses some letters, or all. Resolves with the number of those that were still open. */
-  dismiss(letters?: readonly FailedJob[]): Promise<number> {
-    return this.#return(letters, { dismisses: true }, () => true);
+  /** Resolves with the number of chosen letters that were still open. */
+  dismiss(choice: JobChoice): Promise<number> {
+    return this.#return(choice, { dismisses: true });
   }
 
   #return(
-    letters: readonly FailedJob[] | undefined,
-    how: Pick<Returning, "to" | "dismisses">,
-    accepts: (letter: FailedJob) => boolean,
+    { stretches, isWanted = () => true, signal, onDone }: JobChoice,
+    how: Pick<Returning, "to" | "dismisses" | "correction">,
   ): Promise<number> {
     const queue = this.#queue;
-    const names = letters && new Set(letters.map(nameOf));
     const returned = this.#turn.then(async () => {
       let count = 0;
       await returnLetters(queue, {
         ...how,
+        ...(signal && { signal }),
         clock: queue.clock,
-        stretches: letters === undefined ? await queue.stretchesOf("failed") : stretchesAround(letters),
+        stretches: stretches ?? (await queue.stretchesOf("failed")),
         subscription: QUEUE_SUBSCRIPTION,
         addressing: () => queue.topic,
-        isWanted: (letter) => names?.has(nameOf(letter)) !== false && accepts(letter),
+        isWanted,
         onReturned(more) {
           count += more;
+          onDone?.(more);
         },
       });
       return count;
@@ -74,10 +66,14 @@ export class FailedJobs {
   }
 }
 
-/** Returns the stretch from the first to the last of some letters, which are in their stored order. */
-function stretchesAround(letters: readonly FailedJob[]): Stretch[] {
+/** Returns the choice of some letters, which are in their stored order. */
+export function choiceOf(letters: readonly Letter<StoredJob>[]): JobChoice {
   const first = letters.at(0);
   const last = letters.at(-1);
-  if (first === undefined || last === undefined) return [];
-  return [wholeStretch(first.topic, first.messageId.chunks?.[0] ?? first.messageId, last.messageId)];
+  if (first === undefined || last === undefined) return { stretches: [] };
+  const names = new Set(letters.map(nameOf));
+  return {
+    stretches: [wholeStretch(first.topic, first.messageId.chunks?.[0] ?? first.messageId, last.messageId)],
+    isWanted: (letter) => names.has(nameOf(letter)),
+  };
 }

@@ -1,69 +1,48 @@
-import { deadLetterTopic, retryLetterTopic } from "@pulsewire/protocol/letters";
-import { DELAYED_SUFFIX, QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
+import { QUEUE_SUBSCRIPTION, type QueuePart, queueTopics } from "@pulsewire/protocol/queues";
 import { adminPath } from "@pulsewire/protocol/rest-paths";
-import type { ClientRuntime, Clock } from "@pulsewire/runtime";
 import { InvalidConfigurationError, PulsarError } from "../../errors/errors.ts";
 import type { Message } from "../../messages/message.ts";
-import { MessageId } from "../../messages/message-id.ts";
-import type { TopicDefinition } from "../../producing/options/topic-definition.ts";
-import type { Reader } from "../../reading/reader.ts";
-import { readerFor } from "../../schema/negotiator.ts";
-import type { Schema } from "../../schema/schema.ts";
-import type { SchemaInfo } from "../../schema/schema-info.ts";
 import type { Admin } from "../inspection/cluster.ts";
 import { partitionsOf } from "../inspection/contents.ts";
-import { type OutgoingMessage, producerMessageOf } from "../inspection/outgoing.ts";
-import type { Position } from "../inspection/positions.ts";
-import { type Undecoded, withWriter } from "../inspection/read-message.ts";
+import type { Undecoded } from "../inspection/read-message.ts";
 import { ifExists } from "../inspection/requests.ts";
 import { parseTopic, type TopicRef } from "../inspection/topic-name.ts";
+import type { Timers } from "../letters/acknowledging.ts";
 import type { Letter } from "../letters/letter.ts";
 import type { LetterAccess } from "../letters/letter-access.ts";
-import { lettersIn, type Stretch, stretchesOf } from "../letters/stretches.ts";
+import { lettersIn, type MeasuredStretch, type Stretch, stretchesOf } from "../letters/stretches.ts";
 import type { SubscriptionStats, TopicStats } from "../resources/stats.ts";
 import type { JobState } from "./job-states.ts";
 import type { QueueAdminOptions } from "./queue-admin-options.ts";
 import { StoredJob } from "./stored-job.ts";
 
-/** A copy above this size in bytes is compressed, because its job may have fitted into a message only that way. */
-const UNCOMPRESSED_BYTES_MAX = 64 * 1024;
-
-/** What has to be known of a queue. A name is enough, and `options` only matter for encryption and compression. */
-export type KnownQueue = { readonly name: string } & Partial<
-  Pick<TopicDefinition<never, unknown>, "schema" | "options">
->;
+/** A cluster, and how to read and copy jobs there. `QueueAdmin` uses a definition, and the tools the registered schema. */
+export interface QueueCluster extends Pick<LetterAccess, "admin" | "openReader" | "send"> {
+  readonly clock: Timers & { now(): number };
+  client(): Promise<QueueAdminOptions["client"]>;
+}
 
 /** The topics of one queue in a cluster. No method creates a topic or a subscription. */
 export class QueueAccess implements LetterAccess<StoredJob> {
   readonly admin: Admin;
   readonly topic: TopicRef;
-  /** The full name of the topic of each state. */
-  readonly topics: Readonly<Record<JobState, string>>;
-  /** The clock of the client, which a test cluster can move. */
-  readonly clock: Clock;
-  readonly #client: QueueAdminOptions["client"];
-  readonly #schema: Schema<never, Undecoded>;
-  readonly #options: NonNullable<KnownQueue["options"]>;
+  /** The full names of its topics. */
+  readonly topics: Readonly<Record<QueuePart, string>>;
+  readonly clock: QueueCluster["clock"];
+  readonly client: QueueCluster["client"];
+  readonly openReader: QueueCluster["openReader"];
+  readonly send: QueueCluster["send"];
 
-  constructor({ name, schema, options = {} }: KnownQueue, { client, admin }: QueueAdminOptions) {
+  constructor(name: string, cluster: QueueCluster) {
     const topic = parseTopic(name);
     if (topic === undefined) throw new InvalidConfigurationError(`${name} is not the name of a queue`);
-    this.admin = admin;
+    this.admin = cluster.admin;
     this.topic = topic;
-    this.topics = {
-      waiting: topic.name,
-      delayed: topic.name + DELAYED_SUFFIX,
-      retrying: retryLetterTopic(topic.name, QUEUE_SUBSCRIPTION),
-      failed: deadLetterTopic(topic.name, QUEUE_SUBSCRIPTION),
-    };
-    this.clock = (Reflect.get(client, "runtime") as ClientRuntime).clock;
-    this.#client = client;
-    this.#schema = withWriter({ ...verbatim(), ...(schema && { readerFor: (writer) => readerFor(schema, writer) }) });
-    this.#options = options;
-  }
-
-  async client(): Promise<QueueAdminOptions["client"]> {
-    return this.#client;
+    this.topics = queueTopics(topic.name);
+    this.clock = cluster.clock;
+    this.client = cluster.client.bind(cluster);
+    this.openReader = cluster.openReader.bind(cluster);
+    this.send = cluster.send.bind(cluster);
   }
 
   /** Resolves with the statistics of one of the queue's topics, or with `undefined` if it is missing. */
@@ -90,7 +69,7 @@ export class QueueAccess implements LetterAccess<StoredJob> {
   }
 
   /** Resolves with the part of a state's topic that has jobs, if there is one. */
-  async stretchesOf(state: JobState): Promise<Stretch[]> {
+  async stretchesOf(state: JobState): Promise<MeasuredStretch[]> {
     const name = this.topics[state];
     if (state === "failed") return (await this.statsOf(name)) ? stretchesOf(this, [name]) : [];
     return (await this.subscriptionIn(state)) ? stretchesOf(this, [name], QUEUE_SUBSCRIPTION) : [];
@@ -101,49 +80,8 @@ export class QueueAccess implements LetterAccess<StoredJob> {
     return lettersIn(this, stretches, () => this.topic);
   }
 
-  openReader(topic: string, first: Position, receiverQueueSize: number): Promise<Reader<Undecoded>> {
-    const { cryptoKeyReader, encryptionKeys } = this.#options;
-    return this.#client.createReader({
-      topic,
-      schema: this.#schema,
-      startMessageId: MessageId.of(first),
-      startMessageIdInclusive: true,
-      receiverQueueSize,
-      // Jobs can finish, and be deleted, while they are read.
-      onGap: () => undefined,
-      cryptoFailureAction: "CONSUME",
-      // A job that it has decrypted must not be copied without encryption.
-      ...(cryptoKeyReader && encryptionKeys && { cryptoKeyReader }),
-    });
-  }
-
   see(message: Message<Undecoded>): StoredJob {
     return new StoredJob(message);
-  }
-
-  async send(
-    topic: TopicRef,
-    copies: readonly OutgoingMessage[],
-    onSent: (copy: OutgoingMessage) => void,
-  ): Promise<void> {
-    const { compressionType, cryptoKeyReader, encryptionKeys } = this.#options;
-    for (const [info, alike] of Map.groupBy(copies, ({ schema }) => schema ?? undefined)) {
-      const hasLargeJob = alike.some(({ data }) => (data?.length ?? 0) > UNCOMPRESSED_BYTES_MAX);
-      await using producer = await this.#client.createProducer({
-        topic: topic.name,
-        schema: verbatim(info),
-        blockIfQueueFull: true,
-        batchingEnabled: false,
-        compressionType: compressionType ?? (hasLargeJob ? "ZLIB" : "NONE"),
-        ...(cryptoKeyReader && encryptionKeys && { cryptoKeyReader, encryptionKeys }),
-      });
-      const sending = alike.map(async (copy) => {
-        await producer.send(producerMessageOf(copy));
-        onSent(copy);
-      });
-      await Promise.allSettled(sending);
-      await Promise.all(sending);
-    }
   }
 }
 
@@ -154,9 +92,4 @@ export function missingTopic(name: string): PulsarError {
 export function missingSubscription(name: string): PulsarError {
   const detail = `${name} has no subscription ${QUEUE_SUBSCRIPTION}; run pulsewire apply with the queue's definition`;
   return new PulsarError("SubscriptionNotFound", detail);
-}
-
-/** Returns a schema that leaves payloads as they are. */
-function verbatim(info?: SchemaInfo): Schema<Uint8Array> {
-  return { info, encode: (data) => data, decode: (data) => data };
 }

@@ -6,12 +6,14 @@ import { isQueue } from "../../producing/options/queue-key.ts";
 import type { QueueDefinition } from "../../queue/queue-definition.ts";
 import { UsageError } from "../inspection/usage-error.ts";
 import { UnconfirmedError } from "../letters/acknowledging.ts";
-import { statusOf } from "./counts.ts";
-import { FailedJobs } from "./failed-jobs.ts";
+import { surveyOf } from "./counts.ts";
+import { DefinedAccess } from "./defined-access.ts";
+import { choiceOf, FailedJobs } from "./failed-jobs.ts";
+import { findJob } from "./finding.ts";
 import { JOB_STATES, type JobState, type QueueJob, type QueueStatus } from "./job-states.ts";
 import { QueueAccess } from "./queue-access.ts";
 import { checkClients, type QueueAdminOptions } from "./queue-admin-options.ts";
-import { readPause, storePause } from "./records.ts";
+import { RecordsView, storePause } from "./records.ts";
 import { clearJobs, removeJob } from "./removing.ts";
 
 /**
@@ -35,7 +37,7 @@ export class QueueAdmin<T = Uint8Array> {
       throw new InvalidConfigurationError(`QueueAdmin needs the result of defineQueue, not ${describe(queue)}`);
     }
     checkClients(options);
-    this.#queue = new QueueAccess(queue, options);
+    this.#queue = new QueueAccess(queue.name, new DefinedAccess(queue, options));
     this.#failed = new FailedJobs(this.#queue);
   }
 
@@ -43,8 +45,8 @@ export class QueueAdmin<T = Uint8Array> {
    * Counts the jobs in each state, without reading them. The states are counted one beside the other, so a job that changes
    * its state at that moment can count twice, or not at all.
    */
-  status(): Promise<QueueStatus> {
-    return statusOf(this.#queue);
+  async status(): Promise<QueueStatus> {
+    return (await surveyOf(this.#queue)).status;
   }
 
   /**
@@ -70,7 +72,15 @@ export class QueueAdmin<T = Uint8Array> {
   retry(id: string | MessageId): Promise<number>;
   async retry(...ids: (string | MessageId)[]): Promise<number> {
     const id = ids.length === 0 ? undefined : checkedId("retry", ids[0]);
-    return this.#change(() => this.#failed.retry(id));
+    const { retried, sealed } = await this.#change(async () =>
+      this.#failed.retry(id ? choiceOf(await findJob(this.#queue, id, "failed")) : {}),
+    );
+    if (sealed === 0) return retried;
+    throw new PulsarError(
+      "CryptoError",
+      `encrypted jobs stay in ${this.#queue.topics.failed} (retried: ${retried}, left: ${sealed}); ` +
+        "give the queue a cryptoKeyReader with their private key",
+    );
   }
 
   /**
@@ -112,9 +122,10 @@ export class QueueAdmin<T = Uint8Array> {
     return storePause(this.#queue, false);
   }
 
-  /** Resolves with whether the queue is paused. It opens a reader, so it costs more than `status`. */
-  isPaused(): Promise<boolean> {
-    return readPause(this.#queue);
+  /** Resolves with whether the queue is paused. It can open a reader, so it costs more than `status`. */
+  async isPaused(): Promise<boolean> {
+    await using records = new RecordsView(this.#queue);
+    return (await records.read()).isPaused;
   }
 
   async *#jobs(state: JobState): AsyncGenerator<QueueJob<T>, void, undefined> {

@@ -4,10 +4,12 @@ import type { Consumer } from "../../consuming/options/consumer.ts";
 import { PulsarError, TimeoutError } from "../../errors/errors.ts";
 import type { ParsedJobId } from "../../messages/job-id.ts";
 import type { MessageId } from "../../messages/message-id.ts";
-import { type CursorPlace, cursorOf, entryStates } from "../inspection/positions.ts";
+import { type CursorPlace, comparePositions, cursorOf, entryStates } from "../inspection/positions.ts";
 import { acknowledgeEntries } from "../letters/acknowledging.ts";
-import type { FailedJobs } from "./failed-jobs.ts";
+import type { Letter } from "../letters/letter.ts";
+import { choiceOf, type FailedJobs } from "./failed-jobs.ts";
 import { findJob } from "./finding.ts";
+import type { JobChoice } from "./job-choice.ts";
 import type { JobState } from "./job-states.ts";
 import type { QueueAccess } from "./queue-access.ts";
 import { releaseSchedules } from "./records.ts";
@@ -30,39 +32,100 @@ export async function removeJob(queue: QueueAccess, failed: FailedJobs, id: Pars
   let isFound = false;
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     const removed = await removeIn(queue, id, "retrying");
-    const postponed = removed.filter(({ properties }) => LETTER.postponed in properties);
-    await releaseSchedules(
-      queue,
-      postponed.flatMap(({ properties }) => properties[SCHEDULE_PROPERTY] ?? []),
-    );
     isFound ||= removed.length > 0;
     // A job that has become due meanwhile can already have its next letter.
     if (removed.every(({ dueAt }) => dueAt > queue.clock.now())) break;
   }
   const dead = await findJob(queue, id, "failed");
   for (const job of dead) requireAlone(job, "failed");
-  return (dead.length > 0 && (await failed.dismiss(dead)) > 0) || isFound;
+  return (dead.length > 0 && (await failed.dismiss(choiceOf(dead))) > 0) || isFound;
 }
 
 /** Resolves with the messages that it has removed. */
 async function removeIn(queue: QueueAccess, id: ParsedJobId, state: JobState): Promise<StoredJob[]> {
   const found = await findJob(queue, id, state);
   for (const job of found) requireAlone(job, state);
-  await removeEntries(
-    queue,
-    state,
-    found.map(({ messageId }) => messageId),
-  );
+  await removeGroup(queue, state, found);
   return found;
 }
 
-/** Removes all jobs of a state. */
-export async function clearJobs(queue: QueueAccess, failed: FailedJobs, state: JobState): Promise<void> {
-  if (state === "failed") await failed.dismiss();
-  else if (state === "waiting") await clearWaiting(queue);
-  else if (await queue.subscriptionIn(state))
-    await queue.admin.subscriptions.skipAll(queue.topics[state], QUEUE_SUBSCRIPTION);
+/** Removes the chosen jobs of a state. Rejects with the code `Unsupported` at a batch of which only a part is wanted. */
+export async function removeJobs(
+  queue: QueueAccess,
+  failed: FailedJobs,
+  state: JobState,
+  choice: JobChoice,
+): Promise<void> {
+  if (state === "failed") return void (await failed.dismiss(choice));
+  const { stretches = await queue.stretchesOf(state), isWanted = () => true, signal, onDone } = choice;
+  const group: Letter<StoredJob>[] = [];
+  let jobs = 0;
+  const flush = async (): Promise<void> => {
+    await removeGroup(queue, state, group.splice(0));
+    onDone?.(jobs);
+    jobs = 0;
+  };
+  let wantedInEntry = 0;
+  for await (const job of stretches.length === 0 ? [] : queue.jobsIn(stretches)) {
+    if (signal?.aborted) break;
+    const { batchIndex, jobsInEntry } = job;
+    if (batchIndex <= 0) wantedInEntry = 0;
+    if (isWanted(job)) wantedInEntry += batchIndex < 0 ? jobsInEntry : 1;
+    if (wantedInEntry === 0 || (batchIndex >= 0 && batchIndex < jobsInEntry - 1)) continue;
+    if (wantedInEntry < jobsInEntry) {
+      await flush();
+      requireAlone(job, state);
+    }
+    group.push(job);
+    jobs += jobsInEntry;
+    if (group.length === GROUP_MAX) await flush();
+  }
+  await flush();
+}
+
+/** Removes all jobs of a state, or all that it had in some stretches. */
+export async function clearJobs(
+  queue: QueueAccess,
+  failed: FailedJobs,
+  state: JobState,
+  choice: Omit<JobChoice, "isWanted"> = {},
+): Promise<void> {
+  if (state === "failed") return removeJobs(queue, failed, state, choice);
+  if (state === "waiting") {
+    // Some senders store reminders among the waiting jobs, and `skipAll` would delete those too.
+    const nowMs = queue.clock.now();
+    const isWanted = ({ dueAt, publishTime }: StoredJob): boolean =>
+      dueAt <= nowMs || dueAt - publishTime < LONG_DELAY_MS;
+    return removeJobs(queue, failed, state, { ...choice, isWanted });
+  }
+  if (choice.stretches !== undefined) {
+    const [counted] = choice.stretches;
+    const [now] = await queue.stretchesOf(state);
+    if (counted === undefined || now === undefined) return;
+    if (comparePositions(now.last, counted.last) > 0) return removeJobs(queue, failed, state, choice);
+    await skipAll(queue, state);
+    choice.onDone?.(now.entries);
+  } else if (await queue.subscriptionIn(state)) await skipAll(queue, state);
+}
+
+/** Reads nothing, and also empties the broker's list of delayed messages, which acknowledgements leave as it is. */
+async function skipAll(queue: QueueAccess, state: JobState): Promise<void> {
+  await queue.admin.subscriptions.skipAll(queue.topics[state], QUEUE_SUBSCRIPTION);
   if (state === "retrying") await releaseSchedules(queue);
+}
+
+/** Removes the entries of some jobs, and lets the schedules go on that wait for them. */
+async function removeGroup(queue: QueueAccess, state: JobState, jobs: readonly Letter<StoredJob>[]): Promise<void> {
+  await removeEntries(
+    queue,
+    state,
+    jobs.map(({ messageId }) => messageId),
+  );
+  const postponed = state === "retrying" ? jobs.filter(({ properties }) => LETTER.postponed in properties) : [];
+  await releaseSchedules(
+    queue,
+    postponed.flatMap(({ properties }) => properties[SCHEDULE_PROPERTY] ?? []),
+  );
 }
 
 /** Only dead letters have a record of single messages in a batch, and only if the reader can tell them apart. */
@@ -73,20 +136,6 @@ function requireAlone({ jobsInEntry, batchIndex, id, topic }: StoredJob, state: 
     `message ${id} of ${topic} is in a batch of ${jobsInEntry} jobs, which the broker can only remove together; ` +
       "disable batching in the producer of these jobs",
   );
-}
-
-/** Some senders store reminders among the waiting jobs, and `skipAll` would delete those too. */
-async function clearWaiting(queue: QueueAccess): Promise<void> {
-  const stretches = await queue.stretchesOf("waiting");
-  if (stretches.length === 0) return;
-  const nowMs = queue.clock.now();
-  const ids: MessageId[] = [];
-  for await (const { dueAt, publishTime, batchIndex, messageId } of queue.jobsIn(stretches)) {
-    const isReminder = dueAt > nowMs && dueAt - publishTime >= LONG_DELAY_MS;
-    if (!isReminder && batchIndex <= 0) ids.push(messageId);
-    if (ids.length === GROUP_MAX) await removeEntries(queue, "waiting", ids.splice(0));
-  }
-  await removeEntries(queue, "waiting", ids);
 }
 
 /**

@@ -11,11 +11,14 @@ import type { JobState, QueueJob } from "./job-states.ts";
 /** A message in one of a queue's topics. It is one job, unless it is an encrypted batch or chunk that has stayed sealed. */
 export class StoredJob extends MessageFields implements ReadMessage {
   readonly content: ReadMessage["content"];
+  /** The message as its reader has returned it. */
+  readonly message: Message<Undecoded>;
   readonly #message: ReceivedMessage;
 
   constructor(message: Message<Undecoded>) {
     super(message);
     this.content = { kind: gapOf(message) ?? "bytes" };
+    this.message = message;
     this.#message = message as ReceivedMessage;
   }
 
