@@ -73,6 +73,26 @@ it("the home page fits a phone", async () => {
   expect(await page.locator("html").evaluate((html) => html.scrollWidth)).toBe(390);
 });
 
+it.each([320, 360, 390, 430])(
+  "at %i px, the first guide keeps each name that fits a line in one piece",
+  async (width) => {
+    const page = await open("/start");
+    await page.setViewportSize({ width, height: 844 });
+    const names = page.locator(".vp-doc p > code > .name");
+    const broken = await names.evaluateAll((all) =>
+      all.flatMap((name) => {
+        const range = document.createRange();
+        range.selectNodeContents(name);
+        const lines = new Set([...range.getClientRects()].map(({ top }) => Math.round(top)));
+        return lines.size > 1 && name.textContent.length <= 30 ? name.textContent : [];
+      }),
+    );
+    expect(await names.allTextContents()).toContain('"allowImportingTsExtensions":');
+    expect(broken).toEqual([]);
+    expect(await page.locator("html").evaluate((html) => html.scrollWidth)).toBe(width);
+  },
+);
+
 it("the sidebar has three parts, and opens only the current one", async () => {
   const page = await open("/guides/job-queues");
   const parts = page.locator(".VPSidebarItem.level-0");
