@@ -58,13 +58,13 @@ module.exports = {
   "packages/console/src": [
     ".",
     "app",
-    "brokers capacity cursor-map dead-letters explain faults graphs labs messages pitfalls produce scalable schemas settings " +
-      "storage subscriptions time",
+    "brokers capacity cursor-map dead-letters explain faults graphs labs messages pitfalls produce queues scalable schemas " +
+      "settings storage subscriptions time",
     "topics",
     "views ui",
     "cluster",
   ],
-  "packages/console/src/cluster": ["changes", "messages subscriptions", "topics", "access"],
+  "packages/console/src/cluster": ["changes", "messages queues subscriptions", "topics", "access"],
 
   "packages/server/src": [
     "cli",

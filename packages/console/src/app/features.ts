@@ -9,6 +9,7 @@ import { labsPage } from "../labs/index.ts";
 import { messagesPanel } from "../messages/index.ts";
 import { pitfallsPage } from "../pitfalls/index.ts";
 import { producePanel } from "../produce/index.ts";
+import { queuePage, queuesPage } from "../queues/index.ts";
 import { scalablePage } from "../scalable/index.ts";
 import { schemaPanel } from "../schemas/index.ts";
 import { namespacePage, settingsPanel, tenantsPage } from "../settings/index.ts";
@@ -23,6 +24,8 @@ export const FEATURES: Features = {
   pages: [
     overviewPage,
     topicPage,
+    queuesPage,
+    queuePage,
     tenantsPage,
     namespacePage,
     scalablePage,

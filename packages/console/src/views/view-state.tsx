@@ -61,6 +61,11 @@ export function topicView(topic: TopicRef, panel?: string, state: ViewState = {}
   return { path: `/topic/${shown}`, state: { topic: shortName(topic), ...state } };
 }
 
+/** Returns the path of a queue's page. In its state, `state` selects a tab, and `job` opens the job with that id. */
+export function queuePath({ namespace, localName }: TopicRef): string {
+  return `/queues/${[...namespace.split("/"), localName].map(encodeURIComponent).join("/")}`;
+}
+
 /** Returns the view of a namespace's settings. */
 export function namespaceView(namespace: string): View {
   return { path: "/namespace", state: { namespace } };
