@@ -60,7 +60,7 @@ module.exports = {
     "app",
     "brokers capacity cursor-map dead-letters explain faults graphs labs messages pitfalls produce queues scalable schemas " +
       "settings storage subscriptions time",
-    "topics",
+    "message-form topics",
     "views ui",
     "cluster",
   ],

@@ -11,12 +11,13 @@ import {
 } from "@pulsewire/workbench/letters/open-letters";
 import { type Returning, returnLetters } from "@pulsewire/workbench/letters/return-letters";
 import { findWaitingCopies, unfinishedText, type WaitingCopies } from "@pulsewire/workbench/letters/waiting-copies";
-import { errorTextOf, shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
+import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
 import { partitionNames, shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo, useState } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useSettled } from "../cluster/access/use-settled.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
+import { CauseTable, ERROR_COLUMN } from "../ui/cause-table.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { FilterBar, useFilter } from "../ui/filter-bar.tsx";
 import { recentTime } from "../ui/format.ts";
@@ -25,7 +26,6 @@ import { Notice } from "../ui/notice.tsx";
 import { lineOf } from "../ui/payload.tsx";
 import { ReturnDialog, type ReturnPlan } from "../ui/return-dialog.tsx";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
-import { CauseTable } from "./cause-table.tsx";
 import { WaitingNotice } from "./waiting-notice.tsx";
 
 /** The letters that a filter has selected. An action uses the same filter, because `time > 10m` depends on its age. */
@@ -83,7 +83,7 @@ export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
               ))}
               {found.all.total > 0 && (
                 <>
-                  <CauseTable causes={found.all.causes} onFilter={setTyped} />
+                  <CauseTable title="Letters" causes={found.all.causes} onFilter={setTyped} />
                   <LettersCard topic={topic} found={found} isBusy={isBusy || typed.trim() !== text} act={act} />
                 </>
               )}
@@ -174,21 +174,6 @@ function groupsOf(letters: readonly Letter[]): ReturnPlan["groups"] {
     ids: letters.filter((_, i) => keys[i] === key).map(({ id }) => id),
   }));
 }
-
-/** Number of characters of an error that leave room for the value. */
-const ERROR_LENGTH_MAX = 64;
-
-const ERROR_COLUMN: Column<Letter> = {
-  title: "Error",
-  isExtra: true,
-  cell: (letter) => {
-    const text =
-      shortErrorOf(letter)
-        ?.replace(/^.*?: the value cannot be decoded: /, "")
-        .slice(0, 1000) ?? "–";
-    return <span title={text}>{text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text}</span>;
-  },
-};
 
 interface LettersProps {
   topic: TopicRef;

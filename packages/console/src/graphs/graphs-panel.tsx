@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import { ratesOf } from "../cluster/topics/history.ts";
 import { type TopicSample, useTopic } from "../cluster/topics/use-topic.ts";
 import { useWriteLatency } from "../cluster/topics/write-latency.ts";
+import { Graph, secondsOf } from "../ui/graph.tsx";
 import { Loaded } from "../ui/loaded.tsx";
-import { Graph } from "./graph.tsx";
 
 /** The rates, the backlog and the size of a topic over the last ten minutes that the page has seen. */
 export function GraphsPanel({ topic }: { topic: TopicRef }): ReactNode {
@@ -14,9 +14,6 @@ export function GraphsPanel({ topic }: { topic: TopicRef }): ReactNode {
     </Loaded>
   );
 }
-
-/** Converts times since the page was opened to seconds since 1970. */
-const secondsOf = ({ atMs }: { atMs: number }): number => (performance.timeOrigin + atMs) / 1000;
 
 function Graphs({ topic, history }: { topic: TopicRef; history: readonly TopicSample[] }): ReactNode {
   const { data: latencies = [] } = useWriteLatency(topic);

@@ -9,6 +9,7 @@ import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useLetterState } from "../cluster/messages/use-letters.ts";
 import { CopyButton } from "../ui/copy-button.tsx";
+import { Fact, Failure } from "../ui/facts.tsx";
 import { OpenedHeading } from "../ui/focus.tsx";
 import { time } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
@@ -66,16 +67,9 @@ export function MessageDetail({ topic, id, message, onClose }: MessageDetailProp
 
 function Found({ topic, message }: { topic: TopicRef; message: SeenMessage }): ReactNode {
   const { url } = useCluster();
-  const error = errorTextOf(message);
   return (
     <div className="body">
-      {error !== undefined && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard must be able to scroll it.
-        <p className="failure" tabIndex={0}>
-          {error}
-        </p>
-      )}
-      {message.problem !== undefined && <p className="bad">The value cannot be decoded: {message.problem}</p>}
+      <Failure message={message} />
       <Payload message={message} />
       <Actions topic={topic} message={message} />
       <Facts message={message} />
@@ -132,15 +126,6 @@ function Facts({ message }: { message: SeenMessage }): ReactNode {
           </Fact>
         ))}
     </dl>
-  );
-}
-
-function Fact({ title, children }: { title: string; children: ReactNode }): ReactNode {
-  return (
-    <div>
-      <dt>{title}</dt>
-      <dd className="mono">{children}</dd>
-    </div>
   );
 }
 

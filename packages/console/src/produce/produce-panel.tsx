@@ -1,6 +1,5 @@
 import type { StoredSchema } from "@pulsewire/client/admin";
-import { type AddressedMessage, ownPropertiesOf } from "@pulsewire/workbench/letters/letter";
-import { withNamedSchema } from "@pulsewire/workbench/letters/letter-schemas";
+import type { AddressedMessage } from "@pulsewire/workbench/letters/letter";
 import { groupOf } from "@pulsewire/workbench/letters/open-letters";
 import { returnLetter } from "@pulsewire/workbench/letters/return-letters";
 import { copyOf, sendOne } from "@pulsewire/workbench/messages/outgoing";
@@ -13,13 +12,14 @@ import { useAnswer } from "../cluster/access/use-answer.ts";
 import { usePreview } from "../cluster/access/use-preview.ts";
 import { useLetterState } from "../cluster/messages/use-letters.ts";
 import { useSchemas } from "../cluster/topics/use-schema.ts";
+import { CorrectionForm } from "../message-form/correction-form.tsx";
+import { MessageForm, type MessageFormProps, type Send, schemaFor } from "../message-form/message-form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { LetterOrigin } from "../ui/single-letter.tsx";
 import { useWayBack } from "../ui/way-back.tsx";
 import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { ImportCard } from "./import-card.tsx";
-import { MessageForm, type MessageFormProps, type Send } from "./message-form.tsx";
 
 /** Sends messages to a topic: new ones, a changed copy of an earlier one, or those in a file. */
 export function ProducePanel({ topic }: { topic: TopicRef }): ReactNode {
@@ -98,43 +98,18 @@ function CopyForms({ topic, versions, copy }: FormsProps & { copy: SeenMessage }
 }
 
 function Correction({ topic, letter }: { topic: TopicRef; letter: AddressedMessage }): ReactNode {
-  const failure = groupOf(letter);
-  const { source } = failure;
-  const way = useWayBack(topic, [{ ...failure, letters: 1 }]);
+  const way = useWayBack(topic, [{ ...groupOf(letter), letters: 1 }]);
   const preview = usePreview(way.question());
-  // A letter without a schema must fit the schema of the topic that it returns to.
-  const hasSchema = letter.schemaVersion !== undefined;
-  const schemas = useSchemas(hasSchema ? topic : source);
   const send: Send = async (cluster, changes) => {
     await returnLetter(cluster, letter, { clock: pageClock, to: way.to, correction: changes });
     return "The correction is sent, and the old letter is marked as returned.";
   };
-  return (
-    <Loaded answer={schemas} what="The schema of the topic">
-      {(versions) => {
-        const copy = { ...withNamedSchema(letter, versions), properties: ownPropertiesOf(letter) };
-        const note = (
-          <>
-            <LetterOrigin topic={topic} letter={letter} />
-            {way.fields}
-            <p className="destination">{preview.text}</p>
-          </>
-        );
-        return (
-          <MessageForm
-            schema={schemaFor(versions, copy)}
-            copy={copy}
-            note={note}
-            send={preview.answer && send}
-            sendsOnce
-          />
-        );
-      }}
-    </Loaded>
+  const note = (
+    <>
+      <LetterOrigin topic={topic} letter={letter} />
+      {way.fields}
+      <p className="destination">{preview.text}</p>
+    </>
   );
-}
-
-/** Returns the schema of the form: the one that a copied message was written with, or the latest. */
-function schemaFor(versions: readonly StoredSchema[], copy: SeenMessage | null): StoredSchema | null {
-  return versions.find(({ version }) => version === copy?.schemaVersion) ?? versions.at(-1) ?? null;
+  return <CorrectionForm topic={topic} letter={letter} note={note} send={preview.answer && send} />;
 }

@@ -6,6 +6,7 @@ import { useIsLetterTopic } from "../cluster/messages/use-letters.ts";
 import { useBatchSize } from "../cluster/subscriptions/use-batch-size.ts";
 import { currentRate, ratesOf } from "../cluster/topics/history.ts";
 import { backlogOf, type TopicState, useTopic } from "../cluster/topics/use-topic.ts";
+import { Figure } from "../ui/figure.tsx";
 import { ENTRY_HELP, entryCount, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Loading, Notice } from "../ui/notice.tsx";
@@ -121,29 +122,6 @@ function Figures({ topic, state }: { topic: TopicRef; state: TopicState }): Reac
         {offloaded > 0 ? `${formatBytes(offloaded)} offloaded` : `${counted(stats.msgInCounter, "message")} received`}
       </Figure>
     </dl>
-  );
-}
-
-interface FigureProps {
-  title: string;
-  value: string;
-  note?: string | undefined;
-  help?: string;
-  children?: ReactNode;
-}
-
-function Figure({ title, value, note, help, children }: FigureProps): ReactNode {
-  return (
-    <div title={help}>
-      <dt>{title}</dt>
-      <dd>
-        <strong>
-          {value}
-          {note !== undefined && <small className="extra"> {note}</small>}
-        </strong>
-        <div className="extra">{children}</div>
-      </dd>
-    </div>
   );
 }
 

@@ -32,6 +32,8 @@ export interface MessageFormProps {
   send: Send | undefined;
   /** Whether the form is used up after one message. Default false. */
   sendsOnce?: boolean;
+  /** For a form that the user has opened on another page. It gets the focus, and one that sends once then closes. */
+  opened?: { readonly title: string; readonly verb: string; onClose(): void };
 }
 
 function mistakeInDelay(text: string): string | undefined {
@@ -39,7 +41,7 @@ function mistakeInDelay(text: string): string | undefined {
 }
 
 /** The fields of a new message, or of a copy to change. What the user has not changed is sent as it was. */
-export function MessageForm({ schema, copy, note, send, sendsOnce = false }: MessageFormProps): ReactNode {
+export function MessageForm({ schema, copy, note, send, sendsOnce = false, opened }: MessageFormProps): ReactNode {
   const definition = useMemo(() => definitionOf(schema), [schema]);
   const [original] = useState(() =>
     copy ? editableText(copy) : definition ? indentedJson(firstValue(definition)) : "",
@@ -56,7 +58,7 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
   const key = useField(copy?.key ?? "");
   const delay = useField("", mistakeInDelay);
   const { properties, rows } = useProperties(copy?.properties ?? {});
-  const action = useAction();
+  const action = useAction(sendsOnce ? opened?.onClose : undefined);
   const run: Task["run"] = async (cluster, _signal, report) => {
     const same = copy === null ? undefined : copyOf(copy);
     const text = writtenText(draft);
@@ -80,13 +82,24 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
   };
   const isUsedUp = sendsOnce && action.run?.state === "done";
   const shown = isUsedUp ? { ...action, dismiss: () => undefined } : action;
+  const title = opened?.title ?? (copy && `Edit and resend ${copy.id}`);
+  const close = opened && (
+    <button type="button" onClick={opened.onClose}>
+      Close
+    </button>
+  );
   return (
-    <section className="card" aria-label="Send a message">
+    <section className="card" aria-label={opened?.title ?? "Send a message"}>
       <header>
-        {copy === null ? <h2>Send a message</h2> : <OpenedHeading>Edit and resend {copy.id}</OpenedHeading>}
+        {title === null ? <h2>Send a message</h2> : <OpenedHeading>{title}</OpenedHeading>}
         {schema !== null && <span className="pill">{`${schema.type} schema, version ${schema.version}`}</span>}
       </header>
-      <Form action={shown} verb="Send message" task={send && !isUsedUp ? { run } : undefined}>
+      <Form
+        action={shown}
+        verb={opened?.verb ?? "Send message"}
+        buttons={close}
+        task={send && !isUsedUp ? { run } : undefined}
+      >
         {note}
         {copy?.content.kind === "encrypted" ? (
           <p className="soft">The value is encrypted, so the console cannot send it.</p>
@@ -103,4 +116,9 @@ export function MessageForm({ schema, copy, note, send, sendsOnce = false }: Mes
       </Form>
     </section>
   );
+}
+
+/** Returns the schema of the form: the one that a copied message was written with, or the latest. */
+export function schemaFor(versions: readonly StoredSchema[], copy: SeenMessage | null): StoredSchema | null {
+  return versions.find(({ version }) => version === copy?.schemaVersion) ?? versions.at(-1) ?? null;
 }

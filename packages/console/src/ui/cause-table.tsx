@@ -1,21 +1,24 @@
 import { counted, formatCount } from "@pulsewire/runtime/units";
-import type { CauseGroup } from "@pulsewire/workbench/messages/letter-reason";
+import { type CauseGroup, shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
+import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import { type ReactNode, useMemo } from "react";
-import { type Column, DataTable } from "../ui/data-table.tsx";
+import { type Column, DataTable } from "./data-table.tsx";
 
 /** Number of causes to show. */
 const ROWS_MAX = 8;
 
 interface CauseTableProps {
+  /** What is counted. */
+  title: "Letters" | "Jobs";
   causes: readonly CauseGroup[];
   onFilter: (filter: string) => void;
 }
 
 /** The most frequent causes of dead letters. Shows nothing if no letter says why it has failed. */
-export function CauseTable({ causes, onFilter }: CauseTableProps): ReactNode {
+export function CauseTable({ title, causes, onFilter }: CauseTableProps): ReactNode {
   const columns = useMemo(
     (): Column<CauseGroup>[] => [
-      { title: "Letters", isNumber: true, cell: ({ letters }) => formatCount(letters) },
+      { title, isNumber: true, cell: ({ letters }) => formatCount(letters) },
       {
         title: "Cause",
         isWide: true,
@@ -34,7 +37,7 @@ export function CauseTable({ causes, onFilter }: CauseTableProps): ReactNode {
         ),
       },
     ],
-    [onFilter],
+    [title, onFilter],
   );
   if (causes.every(({ cause }) => cause === undefined)) return null;
   return (
@@ -51,3 +54,19 @@ export function CauseTable({ causes, onFilter }: CauseTableProps): ReactNode {
     </>
   );
 }
+
+/** Number of characters of an error that leave room for the value. */
+const ERROR_LENGTH_MAX = 64;
+
+/** The column with the error of each letter. */
+export const ERROR_COLUMN: Column<SeenMessage> = {
+  title: "Error",
+  isExtra: true,
+  cell: (letter) => {
+    const text =
+      shortErrorOf(letter)
+        ?.replace(/^.*?: the value cannot be decoded: /, "")
+        .slice(0, 1000) ?? "–";
+    return <span title={text}>{text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text}</span>;
+  },
+};

@@ -18,6 +18,9 @@ interface GraphProps {
 
 const HEIGHT_PX = 170;
 
+/** Converts times since the page was opened to seconds since 1970. */
+export const secondsOf = ({ atMs }: { atMs: number }): number => (performance.timeOrigin + atMs) / 1000;
+
 /** A graph over time. The table below it shows the values at the pointer. */
 export function Graph({ title, times, lines }: GraphProps): ReactNode {
   const frame = useRef<HTMLDivElement>(null);
