@@ -24,6 +24,11 @@ export class Inactivity {
     this.#lastActiveMs = options.clock.monotonicMs();
   }
 
+  /** For how long the topic can stay as it is before it is deleted. Undefined if it counts as active. */
+  get limitMs(): number | undefined {
+    return inactivityLimitMs(this.#options);
+  }
+
   /** Sets when the topic was last used, on the monotonic clock. */
   usedAt(timeMs: number): void {
     this.#lastActiveMs = timeMs;
@@ -31,12 +36,12 @@ export class Inactivity {
 
   /** Notes a use that may end before the next call of `isOver`. */
   look(): void {
-    if (inactivityLimitMs(this.#options) === undefined) this.#lastActiveMs = this.#options.clock.monotonicMs();
+    if (this.limitMs === undefined) this.#lastActiveMs = this.#options.clock.monotonicMs();
   }
 
   /** Returns the wait for the topic's deletion that an expiry of its subscriptions or backlog would start, or 0. */
   waitAfterExpiryMs(): number {
-    if (inactivityLimitMs(this.#options) !== undefined) return 0;
+    if (this.limitMs !== undefined) return 0;
     const limitMs = inactivityLimitMs({ ...this.#options, hasSubscriptions: () => false, hasBacklog: () => false });
     return limitMs === undefined || limitMs === Number.POSITIVE_INFINITY ? 0 : limitMs;
   }
@@ -44,7 +49,7 @@ export class Inactivity {
   /** Returns whether the policies require that the topic is deleted now. Called regularly. */
   isOver(): boolean {
     this.look();
-    const limitMs = inactivityLimitMs(this.#options);
+    const { limitMs } = this;
     return limitMs !== undefined && this.#options.clock.monotonicMs() - this.#lastActiveMs >= limitMs;
   }
 }
