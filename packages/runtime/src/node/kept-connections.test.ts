@@ -1,5 +1,7 @@
 import { once } from "node:events";
+import { createServer as createPlainServer } from "node:http";
 import { createServer } from "node:https";
+import { promisify } from "node:util";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { AddressOrder } from "./address-order.ts";
 import { certify } from "./certificate-fixture.ts";
@@ -16,16 +18,17 @@ const NUMBERED = certify("n", undefined, [
 const TRUSTED = { ca: SERVER.cert, serverName: "broker" };
 
 /** Starts a server that answers with the number of the connection, and the name in the client's certificate. */
-async function start(identity = SERVER) {
+async function start(identity = SERVER, scheme = "https") {
   const sockets = [];
   const seen = [];
-  const server = createServer({ ...identity, requestCert: true, rejectUnauthorized: false }, (request, response) => {
+  const create = scheme === "https" ? createServer : createPlainServer;
+  const server = create({ ...identity, requestCert: true, rejectUnauthorized: false }, (request, response) => {
     const { socket, method, url } = request;
     const isReused = sockets.includes(socket);
     if (!isReused) sockets.push(socket);
     seen.push(`${method} ${url}`);
     if (url === "/always-cut" || (url === "/cut" && isReused)) return socket.destroy();
-    response.end([sockets.indexOf(socket), socket.getPeerCertificate().subject?.CN].join(" ").trim());
+    response.end([sockets.indexOf(socket), socket.getPeerCertificate?.().subject?.CN].join(" ").trim());
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   onTestFinished(() => server.close().closeAllConnections());
@@ -34,7 +37,7 @@ async function start(identity = SERVER) {
   const kept = { agentFor: (tls) => Object.assign(real.agentFor(tls, 0), { keepSocketAlive: () => true }) };
   const memory = { order: new AddressOrder(), contexts: new SecureContexts(), kept };
   const ask = (tls, method = "GET", path = "/") =>
-    nodeFetch(new Request(`https://127.0.0.1:${server.address().port}${path}`, { method }), { tls }, memory).then(
+    nodeFetch(new Request(`${scheme}://127.0.0.1:${server.address().port}${path}`, { method }), { tls }, memory).then(
       (response) => response.text(),
       (error) => error.code,
     );
@@ -77,8 +80,28 @@ describe("an HTTPS connection", () => {
     expect([await ask(first), await ask(second)]).toEqual(["0", "TlsFailed"]);
   });
 
+  it("is not shared by two addresses of the server, which the handshake does not name", () => {
+    const kept = new KeptConnections();
+    const agents = ["10.0.0.1", "10.0.0.2", "10.0.0.1"].map((serverName) => kept.agentFor({ serverName }, 0));
+    expect(agents.map((agent) => agents.indexOf(agent))).toEqual([0, 1, 0]);
+  });
+
+  it("is not reused after a pause of a second, even if no timer has run", () => {
+    const kept = new KeptConnections();
+    const agents = [0, 900, 1800, 2800].map((nowMs) => kept.agentFor(TRUSTED, nowMs));
+    expect(agents.map((agent) => agents.indexOf(agent))).toEqual([0, 0, 0, 3]);
+  });
+});
+
+describe.each(["http", "https"])("a connection for %s", (scheme) => {
+  it("serves reads in a row, and concurrent reads get one each", async () => {
+    const { ask } = await start(SERVER, scheme);
+    expect([await ask(TRUSTED), await ask(TRUSTED), await ask(TRUSTED)]).toEqual(["0", "0", "0"]);
+    for (const _ of [1, 2]) expect((await Promise.all([ask(TRUSTED), ask(TRUSTED)])).sort()).toEqual(["0", "1"]);
+  });
+
   it("is replaced once if the server closes it, and carries no change", async () => {
-    const { ask, seen } = await start();
+    const { ask, seen } = await start(SERVER, scheme);
     const results = [];
     for (const request of [
       ["GET", "/cut"],
@@ -91,16 +114,17 @@ describe("an HTTPS connection", () => {
     }
     expect(results).toEqual([["1", 2], ["ConnectFailed", 2], ...Array(3).fill([expect.stringMatching(/^\d+$/), 1])]);
   });
+});
 
-  it("is not shared by two addresses of the server, which the handshake does not name", () => {
-    const kept = new KeptConnections();
-    const agents = ["10.0.0.1", "10.0.0.2", "10.0.0.1"].map((serverName) => kept.agentFor({ serverName }, 0));
-    expect(agents.map((agent) => agents.indexOf(agent))).toEqual([0, 1, 0]);
-  });
-
-  it("is not reused after a pause of a second, even if no timer has run", () => {
-    const kept = new KeptConnections();
-    const agents = [0, 900, 1800, 2800].map((nowMs) => kept.agentFor(TRUSTED, nowMs));
-    expect(agents.map((agent) => agents.indexOf(agent))).toEqual([0, 0, 0, 3]);
-  });
+it("lets the process end while it keeps a connection", async () => {
+  const server = createPlainServer((_, response) => response.end()).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  server.on("connection", (socket) => socket.unref());
+  const sockets = () => process.getActiveResourcesInfo().filter((name) => name === "TCPSocketWrap").length;
+  const before = sockets();
+  await nodeFetch(new Request(`http://127.0.0.1:${server.address().port}`));
+  await new Promise(setImmediate);
+  expect(await promisify(server.getConnections).call(server)).toBe(1);
+  expect(sockets()).toBeLessThanOrEqual(before);
 });

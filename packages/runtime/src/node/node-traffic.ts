@@ -1,4 +1,5 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import type { Traffic } from "../traffic.ts";
 import { nodeClock } from "./node-clock.ts";
@@ -20,10 +21,13 @@ class NodeTraffic implements Traffic {
   readonly #accepted = new Set<Socket>();
   readonly #opened = new Set<Socket>();
   readonly #transfers = new WeakMap<Socket, LastTransfer>();
+  /** The bytes that an HTTP client had written when its last response arrived. */
+  readonly #answered = new WeakMap<Socket, number>();
 
   constructor() {
     subscribe("net.server.socket", this.#onAccepted);
     subscribe("net.client.socket", this.#onOpened);
+    subscribe("http.client.response.finish", this.#onAnswered);
   }
 
   transferredBytes(ports: ReadonlySet<number>): number {
@@ -41,7 +45,7 @@ class NodeTraffic implements Traffic {
       const port = `port ${socket.localPort}`;
       if (client !== undefined && hasUnread(socket, client)) found.push(`a client has not read all data from ${port}`);
       else if (client !== undefined && hasUnread(client, socket)) found.push(`unread data has arrived on ${port}`);
-      else if (!observed.has(socket.remotePort ?? 0) && this.#isActive(socket, silenceMs))
+      else if (!observed.has(socket.remotePort ?? 0) && !this.#isKept(client) && this.#isActive(socket, silenceMs))
         found.push(`a client uses ${port}`);
     }
     if (found.length > 0) return found;
@@ -52,10 +56,16 @@ class NodeTraffic implements Traffic {
   [Symbol.dispose](): void {
     unsubscribe("net.server.socket", this.#onAccepted);
     unsubscribe("net.client.socket", this.#onOpened);
+    unsubscribe("http.client.response.finish", this.#onAnswered);
   }
 
   *#served(ports: ReadonlySet<number>): Iterable<Socket> {
     for (const socket of this.#accepted) if (!socket.destroyed && ports.has(socket.localPort ?? 0)) yield socket;
+  }
+
+  /** Returns whether an HTTP client only keeps a connection for its next request. */
+  #isKept(client: Socket | undefined): boolean {
+    return client !== undefined && this.#answered.get(client) === client.bytesWritten;
   }
 
   /** Returns whether data has been transferred within the last `silenceMs`. */
@@ -70,6 +80,10 @@ class NodeTraffic implements Traffic {
 
   readonly #onAccepted = (message: unknown): void => follow(this.#accepted, (message as { socket: Socket }).socket);
   readonly #onOpened = (message: unknown): void => follow(this.#opened, (message as { socket: Socket }).socket);
+  readonly #onAnswered = (message: unknown): void => {
+    const { socket } = (message as { response: IncomingMessage }).response;
+    this.#answered.set(socket, socket.bytesWritten);
+  };
 }
 
 function follow(sockets: Set<Socket>, socket: Socket): void {
