@@ -77,7 +77,8 @@ describe("the network of Node", () => {
     channel.setSink({ onData: () => undefined, onDrain: () => drained.resolve(), onClose: () => undefined });
     const chunk = new Uint8Array(512 * 1024);
     expect(channel.write(chunk)).toBe(true);
-    expect(channel.write(chunk)).toBe(false);
+    // The system takes some data at once.
+    expect(Array.from({ length: 100 }).some(() => !channel.write(chunk))).toBe(true);
     await drained.promise;
     channel.destroy();
   });

@@ -116,6 +116,21 @@ it("a channel sends at once after an answer to a single message, and combines th
   expect((await peer.toArray()).join("")).toBe("#a#b#c#d#e#f#g#h");
 });
 
+it("only an outgoing channel sends within a turn, each time 128 KiB wait, and in order", async () => {
+  const { socket, peer, channel } = await setUp();
+  const pieces = [100_000, 31_071, 1, 5, 140_000, 7].map((size) => randomBytes(size));
+  const writtenAfter = (to: SocketChannel, from: Socket): number[] =>
+    pieces.map((piece) => {
+      to.write(piece);
+      return from.bytesWritten;
+    });
+  expect(writtenAfter(channel, socket)).toEqual([0, 0, 131_072, 131_072, 271_077, 271_077]);
+  const other = await setUp();
+  expect(writtenAfter(new SocketChannel(other.peer), other.peer)).toEqual([0, 0, 0, 0, 0, 0]);
+  channel.close();
+  expect(Buffer.concat(await peer.toArray()).equals(Buffer.concat(pieces))).toBe(true);
+});
+
 it("an accepted channel waits for the end of the turn, even if messages alternate with answers", async () => {
   const { socket, peer } = await setUp();
   const accepted = new SocketChannel(peer);

@@ -11,6 +11,8 @@ import { system } from "./system-timers.ts";
 const HIGH_WATER_BYTES = 1024 * 1024;
 /** Size below which pieces are combined, because one larger write costs less than many small ones. */
 const SMALL_BYTES = 4096;
+/** Size from which an outgoing connection sends within a turn, so that the broker works while the client continues. */
+const EARLY_BYTES = 128 * 1024;
 
 /** Copies pieces into one buffer. `Buffer.concat` is slower, because it checks each piece. */
 function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
@@ -26,8 +28,8 @@ function joined(pieces: readonly Uint8Array[], sizeBytes: number): Buffer {
 
 /**
  * A TCP or TLS connection. Data written in one turn of the event loop is sent with one system call. While small messages
- * alternate with answers, an outgoing TCP connection sends each at once instead. Accepted connections always wait, so
- * that a receipt precedes the delivery of its message.
+ * alternate with answers, an outgoing TCP connection sends each at once instead. It also sends once much data waits.
+ * Accepted connections always wait, so that a receipt precedes the delivery of its message.
  */
 export class SocketChannel implements Channel {
   readonly transport: Transport;
@@ -107,6 +109,8 @@ export class SocketChannel implements Channel {
       this.#pieceBytes += bytes;
       if (!this.#flushing) system.nextTick(() => this.#flush());
       this.#flushing = true;
+      // A flush can end starvation, and the sink must not get `onDrain` during its own write.
+      if (this.#pieceBytes >= EARLY_BYTES && this.#reader !== undefined && !this.#starved) this.#flush();
     }
     if (this.queuedBytes < HIGH_WATER_BYTES) return true;
     this.#starved = true;
