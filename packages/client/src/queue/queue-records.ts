@@ -46,6 +46,9 @@ export class QueueRecords {
   #view: TableView | undefined;
   #reading: "unanswered" | "following" | "refused" = "unanswered";
   #producer: TopicProducer | undefined;
+  /** What `openAhead` has begun to open, until `open` takes it or it fails. */
+  #viewAhead: Promise<TableView> | undefined;
+  #producerAhead: Promise<TopicProducer> | undefined;
   #timer: Timer | undefined;
   #failure: unknown;
   /** The message of which the listeners are about to learn. */
@@ -87,17 +90,23 @@ export class QueueRecords {
     this.#listeners.push(listener);
   }
 
+  /**
+   * Begins to open the topic while the worker subscribes, which saves round trips. Listeners and stalls see nothing of it
+   * before `open`, which repeats what has failed by then.
+   */
+  openAhead(): void {
+    this.#viewAhead = this.#openView();
+    this.#producerAhead = this.#viewAhead.then(() => this.#openProducer());
+    this.#viewAhead.catch(() => (this.#viewAhead = undefined));
+    this.#producerAhead.catch(() => (this.#producerAhead = undefined));
+  }
+
   /** Reads the existing records. If that fails, reports a stall and tries again later. Never rejects. */
   async open(): Promise<void> {
     try {
-      if (this.#reading !== "following") await this.#follow();
-      const options = {
-        topic: this.#name,
-        initialSubscriptionName: undefined,
-        schema: undefined,
-        chunkingEnabled: false,
-      };
-      if (!this.#isClosed) this.#producer ??= await openLetterProducer(this.#core, options, () => false, [this.#name]);
+      if (this.#reading !== "following") this.#follow(await (this.#viewAhead ?? this.#openView()));
+      if (!this.#isClosed) this.#producer ??= await (this.#producerAhead ?? this.#openProducer());
+      this.#producerAhead = undefined;
       if (this.#isClosed) return await this.close();
       if (this.isAvailable) this.#core.context.stalls.resolve(this);
     } catch (error) {
@@ -150,11 +159,27 @@ export class QueueRecords {
     this.#producer = undefined;
     this.#timer?.cancel();
     this.#core.context.stalls.forget(this);
+    // A worker whose subscription has failed must not wait for a topic that gives no answer.
+    void Promise.allSettled([this.#viewAhead, this.#producerAhead].map(async (ahead) => (await ahead)?.close()));
     await Promise.allSettled([this.#view?.close(), producer?.close()]);
   }
 
-  async #follow(): Promise<void> {
-    const view = await openTableView({ topic: this.#topic }, this.#openReader, this.#core.context);
+  #openView(): Promise<TableView> {
+    return openTableView({ topic: this.#topic }, this.#openReader, this.#core.context);
+  }
+
+  #openProducer(): Promise<TopicProducer> {
+    const options = {
+      topic: this.#name,
+      initialSubscriptionName: undefined,
+      schema: undefined,
+      chunkingEnabled: false,
+    };
+    return openLetterProducer(this.#core, options, () => false, [this.#name]);
+  }
+
+  #follow(view: TableView): void {
+    this.#viewAhead = undefined;
     const earlier = this.#view;
     this.#view = view;
     this.#reading = "following";
