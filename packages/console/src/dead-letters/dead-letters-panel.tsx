@@ -10,16 +10,17 @@ import {
   type OpenLetters,
 } from "@pulsewire/workbench/letters/open-letters";
 import { type Returning, returnLetters } from "@pulsewire/workbench/letters/return-letters";
-import { findWaitingCopies, unfinishedText, type WaitingCopies } from "@pulsewire/workbench/letters/waiting-copies";
+import { findWaitingCopies, type WaitingCopies } from "@pulsewire/workbench/letters/waiting-copies";
 import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
 import { partitionNames, shortName, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useMemo, useState } from "react";
 import { useAnswer } from "../cluster/access/use-answer.ts";
 import { useSettled } from "../cluster/access/use-settled.ts";
+import { useUnfinishedReturn } from "../cluster/messages/use-unfinished-return.ts";
 import { useTopic } from "../cluster/topics/use-topic.ts";
 import { CauseTable, ERROR_COLUMN } from "../ui/cause-table.tsx";
 import { type Column, DataTable } from "../ui/data-table.tsx";
-import { FilterBar, useFilter } from "../ui/filter-bar.tsx";
+import { AllHidden, FilterBar, useFilter } from "../ui/filter-bar.tsx";
 import { recentTime } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
@@ -33,7 +34,6 @@ interface Found {
   readonly all: OpenLetters;
   readonly open: OpenLetters;
   readonly waiting: readonly WaitingCopies[];
-  readonly unfinished: string | undefined;
   readonly text: string;
   readonly filter: WatchedFilter;
 }
@@ -53,13 +53,14 @@ export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
       const waiting = await findWaitingCopies(cluster, partitionNames(topic, partitions ?? 0), {
         before: before?.waiting,
       });
-      const unfinished = all.total > 0 ? await unfinishedText(cluster, topic.name) : undefined;
-      if (all === before?.all && filter === before.filter) return { ...before, waiting, unfinished };
+      if (all === before?.all && filter === before.filter) return { ...before, waiting };
       const open = text === "" ? all : await find(undefined, filter.matches);
-      return { all, waiting, unfinished, text, filter, open };
+      return { all, waiting, text, filter, open };
     },
-    { everyMs: 2000, enabled: partitions !== undefined && !isBusy && problem === undefined },
+    // A list that is kept for a later visit would show the letters that have been returned since.
+    { everyMs: 2000, enabled: partitions !== undefined && !isBusy && problem === undefined, isPrivate: true },
   );
+  const unfinished = useUnfinishedReturn(topic.name, Boolean(answer.data?.all.total));
   // Other actions wait until the list is current again, so that none returns a letter twice.
   const act = async (action: () => Promise<void>): Promise<void> => {
     setBusy(true);
@@ -77,14 +78,22 @@ export function DeadLettersPanel({ topic }: { topic: TopicRef }): ReactNode {
         <Loaded answer={answer} what="The list of dead letters">
           {(found) => (
             <>
-              {found.unfinished && <p className="warn filter-help">{found.unfinished}</p>}
+              {unfinished && <p className="warn filter-help">{unfinished}</p>}
               {found.waiting.map((waiting) => (
                 <WaitingNotice key={`${waiting.topic.name} ${waiting.subscription}`} waiting={waiting} act={act} />
               ))}
               {found.all.total > 0 && (
                 <>
                   <CauseTable title="Letters" causes={found.all.causes} onFilter={setTyped} />
-                  <LettersCard topic={topic} found={found} isBusy={isBusy || typed.trim() !== text} act={act} />
+                  {found.open.total === 0 ? (
+                    <AllHidden
+                      hidden={counted(found.all.total, "dead letter")}
+                      warning={found.filter.warning("letter")}
+                      onClear={() => setTyped("")}
+                    />
+                  ) : (
+                    <LettersCard topic={topic} found={found} isBusy={isBusy || typed.trim() !== text} act={act} />
+                  )}
                 </>
               )}
               {found.all.total === 0 && found.waiting.length === 0 && (

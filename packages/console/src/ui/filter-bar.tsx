@@ -3,6 +3,7 @@ import { WatchedFilter } from "@pulsewire/workbench/filter/watched-filter";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useId, useMemo } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
+import { Notice } from "./notice.tsx";
 
 /** Parses a filter. An invalid one matches everything, and `problem` says what is wrong. */
 export function useFilter(
@@ -52,5 +53,29 @@ export function FilterBar({ text, onChange, problem, children }: FilterBarProps)
           : `${problem.message}.`}
       </p>
     </>
+  );
+}
+
+interface AllHiddenProps {
+  /** What the list has without the filter, such as `200 dead letters`. */
+  hidden: string;
+  warning: string | undefined;
+  onClear: () => void;
+}
+
+/** Stands for a list in which nothing matches the filter. */
+export function AllHidden({ hidden, warning, onClear }: AllHiddenProps): ReactNode {
+  const clear = (): void => {
+    // The button disappears with the filter.
+    document.querySelector<HTMLElement>("input.filter")?.focus();
+    onClear();
+  };
+  return (
+    <Notice title={`Nothing matches the filter, which hides ${hidden}`}>
+      {warning !== undefined && <p className="warn">{warning}</p>}
+      <button type="button" onClick={clear}>
+        Remove the filter
+      </button>
+    </Notice>
   );
 }

@@ -3,6 +3,7 @@ import { useConnected } from "../cluster/access/cluster-context.tsx";
 import { problemOf } from "../cluster/access/problem.ts";
 import { useAction } from "../cluster/access/use-action.ts";
 import type { Answer } from "../cluster/access/use-answer.ts";
+import { useSettled } from "../cluster/access/use-settled.ts";
 import { TextField, useField } from "./fields.tsx";
 import { Form } from "./form.tsx";
 import { Loading, Notice } from "./notice.tsx";
@@ -50,6 +51,12 @@ export function Loaded<T>({ answer: { data, error }, what, remedy, children }: L
         </Notice>
       );
   }
+}
+
+/** Says that a shown answer may be outdated, if the next one takes a moment. */
+export function Updating({ answer: { data, isFetching } }: { answer: Answer<unknown> }): ReactNode {
+  const isSlow = useSettled(isFetching, 300);
+  return isFetching && isSlow && data !== undefined && <span className="soft">Updating …</span>;
 }
 
 function SignIn({ reason }: { reason: string }): ReactNode {

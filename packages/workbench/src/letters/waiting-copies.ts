@@ -1,4 +1,5 @@
-import { type UsedWay, usedWaysIn } from "@pulsewire/client/letters/used-ways";
+import { nameOf } from "@pulsewire/client/letters/letter";
+import { copiesSince, type UsedWay, usedWaysIn } from "@pulsewire/client/letters/used-ways";
 import { hasCredibleOrigin, LETTER } from "@pulsewire/protocol/letters";
 import { counted } from "@pulsewire/runtime/units";
 import { each, ifAllowed } from "../admin/requests.ts";
@@ -7,6 +8,7 @@ import type { SeenMessage } from "../messages/seen-message.ts";
 import { readTopic, subscriptionsOf } from "../topics/contents.ts";
 import { RETURNED } from "../topics/own-subscriptions.ts";
 import { parseTopic, partitionNames, shortName, type TopicRef } from "../topics/topic-name.ts";
+import { accessTo } from "./letter-access.ts";
 import { addToGroups, type LetterGroup } from "./open-letters.ts";
 import { lettersIn, type Stretch, stretchesOf } from "./stretches.ts";
 import { RETRY_READERS, retryWay } from "./way-back.ts";
@@ -54,8 +56,19 @@ export async function usedWaysOf({ admin }: Cluster, name: string): Promise<(Use
 
 /** Resolves with a note if a return has ended before it could mark all letters that it has sent. */
 export async function unfinishedText(cluster: Cluster, name: string): Promise<string | undefined> {
-  if ((await usedWaysOf(cluster, name)).every(({ ends, isInUse }) => ends === undefined || isInUse)) return undefined;
+  const ways = (await usedWaysOf(cluster, name)).filter(({ ends, isInUse }) => ends !== undefined && !isInUse);
+  if (ways.length === 0 || (await ifAllowed(hasMarkedAll(cluster, name, ways)))) return undefined;
   return "A return is unfinished, so some open letters may have reached their worker already. The next return does not repeat those whose copies are still stored.";
+}
+
+/** A return can end after it has marked its last letter, and before it has noted that. Only its stored copies prove this. */
+async function hasMarkedAll(cluster: Cluster, name: string, ways: readonly UsedWay[]): Promise<boolean> {
+  const copied = await copiesSince(accessTo(cluster), ways);
+  const topic = parseTopic(name);
+  if (copied.size === 0 || topic === undefined) return false;
+  const stretches = await stretchesOf(cluster, partitionNames(topic, await cluster.admin.topics.partitions(name)));
+  for await (const letter of lettersIn(cluster, stretches, () => topic)) if (copied.has(nameOf(letter))) return false;
+  return true;
 }
 
 async function waitingIn(

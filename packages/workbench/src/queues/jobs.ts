@@ -11,7 +11,7 @@ import {
   type StoredJob,
 } from "@pulsewire/client/queues";
 import type { Letter } from "../letters/letter.ts";
-import type { Stretch } from "../letters/stretches.ts";
+import { opennessIn, type Stretch } from "../letters/stretches.ts";
 import { type CauseGroup, Causes } from "../messages/letter-reason.ts";
 import { seenMessage, type Written } from "../messages/seen-message.ts";
 import { UsageError } from "../usage-error.ts";
@@ -100,6 +100,12 @@ export async function jobWithId(
     if (stored !== undefined) return selectedIn(stored, state, {})[0];
   }
   return undefined;
+}
+
+/** Resolves with whether a job is still where it was read. Opens no reader. */
+export async function isInState(queue: QueueAccess, { state, messageId }: SeenJob): Promise<boolean> {
+  const [stretch] = await queue.stretchesOf(state);
+  return opennessIn(stretch)(messageId);
 }
 
 /** The start of the list of a state. */

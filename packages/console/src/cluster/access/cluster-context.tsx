@@ -19,7 +19,7 @@ export function ClusterProvider({ children }: { children: ReactNode }): ReactNod
   const [token, setToken] = useState(() => sessionStorage.getItem(sessionKey("token")) ?? undefined);
   const connected = useMemo(() => {
     const signIn = (next: string | undefined): void => {
-      sessionStorage.removeItem(sessionKey("opened"));
+      for (const name of ["opened", "queues"] as const) sessionStorage.removeItem(sessionKey(name));
       if (next === undefined) sessionStorage.removeItem(sessionKey("token"));
       else sessionStorage.setItem(sessionKey("token"), next);
       setToken(next);

@@ -9,7 +9,7 @@ export function clusterUrl(): string {
 }
 
 /** Returns the name of what the tab remembers about the sign-in. Clusters below other paths of a proxy must not get it. */
-export function sessionKey(name: "token" | "opened"): string {
+export function sessionKey(name: "token" | "opened" | "queues"): string {
   return `pulsewire.${name} ${clusterUrl()}`;
 }
 

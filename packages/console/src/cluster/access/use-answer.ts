@@ -47,7 +47,18 @@ export function useAnswer<T>(
 }
 
 /** The answers that a change of the cluster can outdate. */
-const CHANGING = ["tenants", "namespaces", "topics", "topic", "schemas", "policies", "open-letters", "explanation"];
+const CHANGING = [
+  "tenants",
+  "namespaces",
+  "topics",
+  "topic",
+  "schemas",
+  "policies",
+  "open-letters",
+  "explanation",
+  "queue",
+  "jobs",
+];
 
 /** Returns the function that asks for the shown answers again, after the page has changed the cluster. */
 export function useRefresh(): () => void {

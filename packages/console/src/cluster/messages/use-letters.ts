@@ -14,7 +14,8 @@ export function useLetterState(topic: TopicRef, message: SeenMessage): Answer<Le
       if (message.content.kind === "encrypted") return null;
       return (await ifAllowed(findLetter(cluster, message))) ?? null;
     },
-    { everyMs: 2000 },
+    // A state that is kept for a later visit could offer to return a letter again.
+    { everyMs: 2000, isPrivate: true },
   );
 }
 

@@ -1,0 +1,94 @@
+import { counted, formatCount } from "@pulsewire/runtime/units";
+import { type Plan, planClear, planRemoval, planRemovalOf, planRetry } from "@pulsewire/workbench/queues/changes";
+import { type JobState, jobIdsOf } from "@pulsewire/workbench/queues/jobs";
+import type { QueueAccess } from "@pulsewire/workbench/queues/queue";
+import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import type { ReactNode } from "react";
+import { type Change, type Effect, usePreview } from "../cluster/access/use-preview.ts";
+import { queueIn } from "../cluster/queues/queue-access.ts";
+import type { JobFilter } from "../cluster/queues/use-jobs.ts";
+import { Confirm } from "../ui/confirm.tsx";
+
+/** A change of jobs that the user has chosen, before they are counted. */
+export interface Planning {
+  readonly title: string;
+  readonly verb: "Retry" | "Remove";
+  plan(queue: QueueAccess, signal: AbortSignal | undefined): Promise<Plan>;
+}
+
+export function retrying(chosen: JobFilter | undefined): Planning {
+  return {
+    title: "Retry failed jobs",
+    verb: "Retry",
+    plan: (queue, signal) => planRetry(queue, { matches: chosen?.filter.matches, signal }),
+  };
+}
+
+export function retryingOne(jobId: string): Planning {
+  return {
+    title: `Retry job ${jobId}`,
+    verb: "Retry",
+    plan: (queue, signal) => planRetry(queue, { ids: jobIdsOf([jobId]), signal }),
+  };
+}
+
+export function removingMatches(state: JobState, { filter }: JobFilter): Planning {
+  return {
+    title: `Remove ${state} jobs`,
+    verb: "Remove",
+    plan: (queue, signal) => planRemoval(queue, state, { matches: filter.matches, signal }),
+  };
+}
+
+export function removingOne(jobId: string): Planning {
+  return { title: `Remove job ${jobId}`, verb: "Remove", plan: (queue) => planRemovalOf(queue, jobIdsOf([jobId])) };
+}
+
+export function clearing(state: JobState): Planning {
+  return { title: `Clear the ${state} jobs`, verb: "Remove", plan: (queue) => planClear(queue, state) };
+}
+
+interface PlanDialogProps {
+  queue: TopicRef;
+  planning: Planning;
+  onDone?: () => void;
+  onClose: () => void;
+}
+
+/** Counts the jobs of a change once, says what happens to them, and changes no later job. */
+export function PlanDialog({ queue, planning, ...rest }: PlanDialogProps): ReactNode {
+  const preview = usePreview({
+    read: (cluster, signal) => planning.plan(queueIn(cluster, queue), signal),
+    describe: (plan) => effectOf(plan, planning),
+    isFixed: true,
+  });
+  const { answer } = preview;
+  const verb = answer?.jobs ? `${planning.verb} ${jobsIn(answer)}` : planning.verb;
+  return <Confirm {...rest} title={planning.title} preview={preview} verb={verb} />;
+}
+
+function jobsIn({ jobs, isBound }: Plan): string {
+  return `${isBound ? "up to " : ""}${counted(jobs, "job")}`;
+}
+
+function effectOf(plan: Plan, { verb }: Planning): Effect {
+  const { jobs, sealed, effect } = plan;
+  const left = sealed === 0 ? "" : ` The console cannot retry ${counted(sealed, "encrypted job")}.`;
+  if (jobs === 0) return { text: left || "No such job is left." };
+  const change: Change = {
+    canStop: jobs > 1,
+    async run(_cluster, signal, report) {
+      let done = 0;
+      const progress = (): string =>
+        `${verb === "Retry" ? "Retried" : "Removed"} ${formatCount(done)} of ${jobsIn(plan)}.`;
+      const onDone = (more: number): void => {
+        done += more;
+        report(progress());
+      };
+      await plan.carryOut({ signal, onDone });
+      if (signal.aborted) report(`${progress()} The others stay.`);
+      else report(done < jobs && !plan.isBound ? `${progress()} The others had moved on.` : progress());
+    },
+  };
+  return { text: effect + left, change, loss: verb === "Remove" ? "counted" : undefined };
+}
