@@ -1,5 +1,6 @@
-import { defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
+import { defineQueue, defineTopic, jsonSchema, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import { queueTopics } from "@pulsewire/protocol/queues";
 import { expect, it, onTestFinished } from "vitest";
 import * as z from "zod";
 import { CLI_COMMAND } from "../../support/cli-program.ts";
@@ -47,6 +48,24 @@ it("prints a dead letter with its escaped reason and a link, and no retry", asyn
     expect.stringMatching(/^Dead letter in attic, from orders, subscription "billing": Error: card[ -~]+declined$/),
     `  ${adminUrl}/console/topic/messages?topic=public/default/attic&message=${id}`,
     "",
+  ]);
+  await running;
+});
+
+it("links a failed job to the page of its queue, and the letter of a mere subscription `workers` to its topic", async () => {
+  const { dev, client, admin, adminUrl, finish } = await start();
+  const mails = defineQueue("mails ü", { attempts: 1 });
+  for (const topic of Object.values(queueTopics("mails ü"))) await admin.topics.create(topic);
+  const worker = await client.subscribe(mails);
+  const running = worker.run(() => {
+    throw new Error("no such address");
+  });
+  const { jobId } = await client.send(mails, "welcome");
+  await dev.printed(/job=(\S+)\n/);
+  const id = await client.send("orders-workers-DLQ", "apples", { properties: { ...ORIGIN, JOB_ID: jobId } });
+  expect((await finish()).match(/^ {2}http.*/gm)).toEqual([
+    `  ${adminUrl}/console/queues/public/default/mails%20%C3%BC?state=failed&job=${jobId}`,
+    `  ${adminUrl}/console/topic/messages?topic=public/default/orders-workers-DLQ&message=${id}`,
   ]);
   await running;
 });

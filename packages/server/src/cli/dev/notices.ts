@@ -28,8 +28,8 @@ export class Notices {
   follow(cluster: RunningCluster, modules: readonly string[]): void {
     const letterTopics = new LetterTopics(cluster.admin.resources);
     const refusals = new RefusalNotices({ cluster, letterTopics, modules, clock: this.#clock, print: this.#print });
-    cluster.pitfallWatch?.addRule(({ sampler }) =>
-      deadLetterNotices({ sampler, letterTopics, adminUrl: cluster.adminUrl, print: this.#print }),
+    cluster.pitfallWatch?.addRule(({ sampler, loaded }) =>
+      deadLetterNotices({ sampler, loaded, letterTopics, adminUrl: cluster.adminUrl, print: this.#print }),
     );
     cluster.pitfallWatch?.addRule(() => refusals);
     this.#following.push({ cluster, refusals });
