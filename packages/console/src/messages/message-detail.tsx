@@ -1,4 +1,7 @@
+import type { PulsarAdmin } from "@pulsewire/client/admin";
 import { LETTER } from "@pulsewire/protocol/letters";
+import { queueTopics } from "@pulsewire/protocol/queues";
+import { ifExists } from "@pulsewire/workbench/admin/requests";
 import { originalIdOf } from "@pulsewire/workbench/letters/letter";
 import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
 import { readMessage } from "@pulsewire/workbench/messages/read-message";
@@ -129,18 +132,40 @@ function Facts({ message }: { message: SeenMessage }): ReactNode {
   );
 }
 
+/**
+ * Resolves with the topic that stores the first message of a job, or with `undefined` if its ledger is deleted. A letter
+ * names the queue even if the job comes from the topic of long delays.
+ */
+async function topicOfJob(admin: PulsarAdmin, queue: string, ledgerId?: number): Promise<TopicRef | undefined> {
+  const { waiting, delayed } = queueTopics(queue);
+  let unknown: string | undefined;
+  for (const name of [waiting, delayed]) {
+    const stats = await ifExists(admin.topics.internalStats(name)).catch(() => null);
+    if (stats?.ledgers.some((ledger) => ledger.ledgerId === ledgerId)) return parseTopic(name);
+    if (stats === null) unknown ??= name;
+  }
+  return unknown === undefined ? undefined : parseTopic(unknown);
+}
+
 /** Leads from a dead letter to the message that it is a copy of. */
 function Origin({ message }: { message: SeenMessage }): ReactNode {
   const { [LETTER.topic]: topic = "" } = message.properties;
   const original = originalIdOf(message);
-  const source = topic === "" ? undefined : parseTopic(topic);
-  const { data: partitions } = useAnswer(
-    ["partitions", topic],
-    ({ admin }, signal) => admin.topics.partitions(topic, { signal }).catch(() => null),
-    { enabled: source !== undefined },
+  const named = topic === "" ? undefined : parseTopic(topic);
+  const isJob = LETTER.jobId in message.properties;
+  const { data } = useAnswer(
+    ["origin", topic, isJob && original?.ledgerId],
+    async ({ admin }, signal) => ({
+      partitions: await admin.topics.partitions(topic, { signal }).catch(() => null),
+      source: isJob ? await topicOfJob(admin, topic, original?.ledgerId) : named,
+    }),
+    { enabled: named !== undefined },
   );
-  if (original === undefined || source === undefined || partitions === undefined) return null;
+  if (original === undefined || data === undefined) return null;
+  const { source, partitions } = data;
   const { ledgerId, entryId, batchIndex } = original;
+  if (source === undefined)
+    return <Fact title="Copy of">{`${ledgerId}:${entryId}, which is not stored any more`}</Fact>;
   // Go's client writes the partition 0 for a topic without partitions. Reading that partition could create it.
   const partition = partitions === 0 ? partitionIndex(source.name) : (original.partition ?? -1);
   const id = [ledgerId, entryId, partition, ...(batchIndex === undefined ? [] : [batchIndex])].join(":");

@@ -15,6 +15,7 @@ import { deleteNamespace, deleteTenant, deleteTopic } from "../cluster/changes/r
 import { Confirm } from "../ui/confirm.tsx";
 import { CheckField } from "../ui/fields.tsx";
 import { entryCount } from "../ui/format.ts";
+import { OtherJobs } from "../ui/queue-notes.tsx";
 import { useOpenView } from "../views/view-state.tsx";
 
 function lossOf({ entries, compactedEntries, backlog }: DeletionLoss): Effect["loss"] {
@@ -82,6 +83,7 @@ export function DeleteTopicDialog({ topic, partitions, onClose }: DeleteTopicPro
       onDone={() => openView({ path: "/", state: { namespace: topic.namespace } })}
       onClose={onClose}
     >
+      <OtherJobs topic={topic} />
       {(isForced || (preview.answer?.contents.hasClients ?? preview.loss === "unknown")) && (
         <CheckField isChecked={isForced} onChange={setForced}>
           Disconnect its producers and consumers

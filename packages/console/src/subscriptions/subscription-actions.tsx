@@ -18,6 +18,7 @@ import { Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
 import { CheckField, TextField, useField } from "../ui/fields.tsx";
 import { ENTRY_HELP, entryCount } from "../ui/format.ts";
+import { OtherJobs } from "../ui/queue-notes.tsx";
 import type { DialogProps } from "./dialog-props.ts";
 import { SkipDialog } from "./skip-dialog.tsx";
 
@@ -141,7 +142,11 @@ function ClearDialog({ topic, partitions, subscription, hasConsumers, onClose }:
     }),
   });
   const verb = preview.answer === undefined ? "Clear" : `Clear ${sizeOf(preview.answer)}`;
-  return <Confirm title={`Clear the backlog of ${subscription}`} preview={preview} verb={verb} onClose={onClose} />;
+  return (
+    <Confirm title={`Clear the backlog of ${subscription}`} preview={preview} verb={verb} onClose={onClose}>
+      <OtherJobs topic={topic} />
+    </Confirm>
+  );
 }
 
 /** Resolves with the entries that wait in the retry topic. A role that may not read it cannot drop them either. */
@@ -173,7 +178,10 @@ function DeleteDialog(props: DialogProps): ReactNode {
   const inUse = "Close its consumers first. The cluster only deletes unused subscriptions.";
   const preview = usePreview(hasConsumers ? { text: inUse } : question);
   const title = `Delete ${subscription}`;
+  const dropsRetries = (preview.answer?.[1] ?? 0) > 0;
   return (
-    <Confirm title={title} name={subscription} preview={preview} verb="Delete the subscription" onClose={onClose} />
+    <Confirm title={title} name={subscription} preview={preview} verb="Delete the subscription" onClose={onClose}>
+      <OtherJobs topic={topic} alsoDrops={dropsRetries ? "retrying" : undefined} />
+    </Confirm>
   );
 }

@@ -1,11 +1,11 @@
 import { counted } from "@pulsewire/runtime/units";
-import { isSystemTopic } from "@pulsewire/workbench/topics/topic-name";
+import { isSystemTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type ReactNode, useDeferredValue } from "react";
 import { useCluster } from "../cluster/access/cluster-context.tsx";
 import { webSocketUrl } from "../cluster/access/cluster-url.ts";
 import { problemOf } from "../cluster/access/problem.ts";
 import { useTenants } from "../cluster/topics/use-tenants.ts";
-import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
+import { isFolded, useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { Select } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Notice } from "../ui/notice.tsx";
@@ -33,7 +33,13 @@ function Overview({ namespaces }: { namespaces: readonly string[] }): ReactNode 
   const shown = useDeferredValue(search.toLowerCase());
   const answers = useTopicsOf(namespace === "" ? namespaces : [namespace]);
   const listed = answers.flatMap(({ data = [] }) => data).filter((topic) => !isSystemTopic(topic));
-  const topics = listed.filter(({ name }) => name.toLowerCase().includes(shown));
+  const matches = ({ name }: TopicRef): boolean => name.toLowerCase().includes(shown);
+  // The largest or busiest topic can be any of a queue's.
+  const showsQueues = useViewState("sort")[0] === "";
+  const topics = listed.filter((topic) => matches(topic) && !(showsQueues && isFolded(topic, matches)));
+  const queues = listed.filter(({ inQueue }) => inQueue?.part === "waiting").length;
+  const plain = listed.filter(({ inQueue }) => inQueue === undefined).length;
+  const total = counted(plain, "topic") + (queues === 0 ? "" : ` and ${counted(queues, "queue")}`);
   const isComplete = answers.every(({ data, error }) => data !== undefined || error !== null);
   const failure = answers.find(({ data, error }) => data === undefined && error !== null)?.error;
   const needsTenant = useTenants().data?.refusal !== undefined && namespaces.length === 0;
@@ -41,7 +47,7 @@ function Overview({ namespaces }: { namespaces: readonly string[] }): ReactNode 
     <>
       <header className="head">
         <h1>Topics</h1>
-        <span className="soft">{isComplete ? counted(listed.length, "topic") : "Loading …"}</span>
+        <span className="soft">{isComplete ? total : "Loading …"}</span>
         <span className="space" />
         <Select label="Namespace" value={namespace} onChange={setNamespace} choices={[ALL, ...namespaces]} />
         <input
@@ -70,7 +76,11 @@ function Overview({ namespaces }: { namespaces: readonly string[] }): ReactNode 
       ) : isComplete && topics.length === 0 ? (
         <Notice title={`No topic contains “${search}” in its name`} />
       ) : (
-        <TopicTable topics={topics} selection={isComplete ? `${namespace} ${shown}` : undefined} />
+        <TopicTable
+          topics={topics}
+          showsQueues={showsQueues}
+          selection={isComplete ? `${namespace} ${shown}` : undefined}
+        />
       )}
     </>
   );

@@ -10,6 +10,7 @@ import { Figure } from "../ui/figure.tsx";
 import { ENTRY_HELP, entryCount, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Loading, Notice } from "../ui/notice.tsx";
+import { QueueNote } from "../ui/queue-notes.tsx";
 import { Sparkline } from "../ui/sparkline.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { useFeatures } from "../views/page.ts";
@@ -45,6 +46,7 @@ function Topic({ topic }: { topic: TopicRef }): ReactNode {
       <Loaded answer={answer} what={`The topic ${topic.localName}`} remedy={creation}>
         {(state) => (
           <>
+            <QueueNote topic={topic} />
             <Figures topic={topic} state={state} />
             <Panels topic={topic} />
           </>

@@ -5,9 +5,10 @@ import type { ReactNode } from "react";
 import { currentRate } from "../cluster/topics/history.ts";
 import { useSurvey } from "../cluster/topics/use-survey.ts";
 import { backlogOf, type TopicState, useTopic } from "../cluster/topics/use-topic.ts";
+import type { PlacedTopic } from "../cluster/topics/use-topics.ts";
 import { type Column, DataTable } from "../ui/data-table.tsx";
 import { rate } from "../ui/format.ts";
-import { topicView, useViewState, ViewLink } from "../views/view-state.tsx";
+import { queuePath, topicView, useViewState, ViewLink } from "../views/view-state.tsx";
 
 /** Maximum number of topics that can be sorted by a figure. Each makes a broker load the topic. */
 const SORTED_MAX = 10_000;
@@ -60,13 +61,15 @@ const FIGURES: readonly Figure[] = [
 ];
 
 interface TopicTableProps {
-  topics: readonly ListedTopic[];
+  topics: readonly PlacedTopic[];
+  /** Whether the first topic of a queue stands for the queue. */
+  showsQueues: boolean;
   /** What the user has selected the topics by. Undefined while the list is incomplete. */
   selection: string | undefined;
 }
 
 /** Topics with their figures, sorted by name or by the figure that the user chooses. */
-export function TopicTable({ topics, selection }: TopicTableProps): ReactNode {
+export function TopicTable({ topics, showsQueues, selection }: TopicTableProps): ReactNode {
   const [sort, setSort] = useViewState("sort");
   const wanted = FIGURES.find(({ id }) => id === sort);
   const chosen = topics.length <= SORTED_MAX ? wanted : undefined;
@@ -76,19 +79,14 @@ export function TopicTable({ topics, selection }: TopicTableProps): ReactNode {
     return state === undefined || chosen === undefined ? -1 : (chosen.of(state) ?? chosen.estimate?.(state) ?? 0);
   };
   const rows = chosen === undefined ? topics : [...topics].sort((a, b) => rankOf(b) - rankOf(a));
-  const columns: Column<ListedTopic>[] = [
+  const columns: Column<PlacedTopic>[] = [
     {
       title: "Topic",
       sorting: { order: chosen === undefined ? "ascending" : undefined, choose: () => setSort("") },
-      cell: (topic) => (
-        <ViewLink view={topicView(topic)} title={topic.name}>
-          <span className="soft namespace">{topic.namespace}/</span>
-          {topic.localName}
-        </ViewLink>
-      ),
+      cell: (topic) => <NameCell topic={topic} isQueue={showsQueues && topic.inQueue?.part === "waiting"} />,
     },
     ...FIGURES.map(
-      (figure): Column<ListedTopic> => ({
+      (figure): Column<PlacedTopic> => ({
         title: figure.title,
         isNumber: true,
         isExtra: figure !== chosen && figure.id !== "backlog" && figure.id !== "in",
@@ -114,6 +112,22 @@ export function TopicTable({ topics, selection }: TopicTableProps): ReactNode {
       )}
       <DataTable label="Topics" columns={columns} rows={rows} keyOf={(topic) => topic.name} />
     </section>
+  );
+}
+
+function NameCell({ topic, isQueue }: { topic: ListedTopic; isQueue: boolean }): ReactNode {
+  return (
+    <>
+      <ViewLink view={isQueue ? { path: queuePath(topic) } : topicView(topic)} title={topic.name}>
+        <span className="soft namespace">{topic.namespace}/</span>
+        {topic.localName}
+      </ViewLink>{" "}
+      {isQueue && (
+        <span className="pill" title="The figures leave out the queue's delayed, retrying and failed jobs">
+          queue
+        </span>
+      )}
+    </>
   );
 }
 

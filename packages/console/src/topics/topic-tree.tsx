@@ -1,13 +1,16 @@
+import { queueByName } from "@pulsewire/protocol/queues";
 import { formatCount } from "@pulsewire/runtime/units";
 import { type ListedTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
+import { useLocation } from "@tanstack/react-router";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react";
+import { useAnswer } from "../cluster/access/use-answer.ts";
 import { backlogOf, useTopic } from "../cluster/topics/use-topic.ts";
 import { useNamespaces, useTopicsOf } from "../cluster/topics/use-topics.ts";
 import { CheckField } from "../ui/fields.tsx";
 import { shortCount } from "../ui/format.ts";
 import { useMarked, useSetting } from "../views/settings.ts";
-import { topicView, useOpenView, useViewState, ViewLink } from "../views/view-state.tsx";
+import { queuePath, topicView, useOpenView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { type TreeRow, treeRows } from "./tree-rows.ts";
 
 /** The height of a line in pixels, as in the styles. */
@@ -23,10 +26,10 @@ export function TopicTree(): ReactNode {
   const rows = useTreeRows(useDeferredValue(search), system === "shown");
   const openView = useOpenView();
   const openFirst = (): void => {
-    const first = rows.find((row) => row.kind === "topic");
+    const first = rows.find((row) => row.kind === "topic" || row.kind === "queue");
     // A role that cannot list topics can still open one by its name.
-    const topic = first?.kind === "topic" ? first.topic : search.includes("/") ? parseTopic(search.trim()) : undefined;
-    if (topic !== undefined) openView(topicView(topic));
+    const topic = first?.topic ?? (search.includes("/") ? parseTopic(search.trim()) : undefined);
+    if (topic !== undefined) openView(first?.kind === "queue" ? { path: queuePath(topic) } : topicView(topic));
   };
   return (
     <>
@@ -45,6 +48,7 @@ function useTreeRows(search: string, showsSystem: boolean): TreeRow[] {
   const namespaces = useNamespaces().data ?? [];
   const [toggled] = useMarked("toggled-namespaces");
   const [favourites] = useMarked("favourites");
+  const [openQueues] = useMarked("open-queues");
   const isOpen = (namespace: string): boolean => {
     const byDefault = namespaces.length <= OPEN_MAX || namespace === "public/default";
     return search.trim() !== "" || byDefault !== toggled.has(namespace);
@@ -53,7 +57,7 @@ function useTreeRows(search: string, showsSystem: boolean): TreeRow[] {
   const answers = useTopicsOf(open);
   const topics = new Map(open.map((namespace, index) => [namespace, answers[index]!]));
   const shown = showsSystem ? namespaces : namespaces.filter((namespace) => namespace !== "pulsar/system");
-  return treeRows({ namespaces: shown, topics, search, favourites, showsSystem });
+  return treeRows({ namespaces: shown, topics, search, favourites, openQueues, showsSystem });
 }
 
 interface SearchFieldProps {
@@ -130,14 +134,16 @@ function Lines({ rows }: { rows: readonly TreeRow[] }): ReactNode {
 }
 
 function keyOf(row: TreeRow): string {
-  if (row.kind === "topic") return `${row.isFavourite ? "favourite" : "topic"} ${row.topic.name}`;
+  if (row.kind === "topic") return `${row.place === "favourites" ? "favourite" : "topic"} ${row.topic.name}`;
+  if (row.kind === "queue") return `queue ${row.topic.name}`;
   return `${row.kind} ${row.kind === "note" ? row.key : row.namespace}`;
 }
 
 function Line({ row }: { row: TreeRow }): ReactNode {
   const [, toggle] = useMarked("toggled-namespaces");
   if (row.kind === "note") return <span className="note">{row.text}</span>;
-  if (row.kind === "topic") return <TopicLine topic={row.topic} isFavourite={row.isFavourite} />;
+  if (row.kind === "topic") return <TopicLine {...row} />;
+  if (row.kind === "queue") return <QueueLine {...row} />;
   const { namespace, isOpen } = row;
   return (
     <button type="button" className="namespace" aria-expanded={isOpen} onClick={() => toggle(namespace)}>
@@ -146,18 +152,56 @@ function Line({ row }: { row: TreeRow }): ReactNode {
   );
 }
 
-function TopicLine({ topic, isFavourite }: { topic: ListedTopic; isFavourite: boolean }): ReactNode {
+/** A queue with its failed jobs, and the button that shows its topics. */
+function QueueLine({ topic, isOpen }: Extract<TreeRow, { kind: "queue" }>): ReactNode {
+  const [, toggle] = useMarked("open-queues");
+  const path = queuePath(topic);
+  const { pathname } = useLocation();
+  const { data: failed } = useAnswer(
+    ["failed-jobs", topic.name],
+    async ({ admin }) => (await import("@pulsewire/workbench/queues/queue")).failedJobsOf(admin, topic),
+    { everyMs: 5000 },
+  );
+  return (
+    <>
+      <button
+        type="button"
+        className="fold"
+        aria-label={`Topics of ${topic.localName}`}
+        aria-expanded={isOpen}
+        onClick={() => toggle(topic.name)}
+      />
+      <ViewLink
+        view={{ path }}
+        className="topic"
+        title={`The queue ${topic.name}`}
+        isCurrent={[path, decodeURI(path)].includes(pathname)}
+      >
+        <span className="name">{topic.localName}</span>
+        {failed !== undefined && (
+          <span className={failed > 0 ? "badge bad" : "badge"} title="Failed jobs">
+            {shortCount(failed)} failed
+          </span>
+        )}
+      </ViewLink>
+    </>
+  );
+}
+
+function TopicLine({ topic, place }: Extract<TreeRow, { kind: "topic" }>): ReactNode {
   const [current] = useViewState("topic");
+  // The names of a queue's topics differ only in their ends, which a narrow line would cut off.
+  const suffix = place === "queue" && topic.name.slice(queueByName(topic.name).queue.length);
   return (
     <ViewLink
       view={topicView(topic)}
-      className="topic"
+      className={place === "queue" ? "topic part" : "topic"}
       title={topic.name}
       isCurrent={current !== "" && parseTopic(current)?.name === topic.name}
     >
       <span className="name">
-        {isFavourite && <span aria-hidden="true">★ </span>}
-        {topic.localName}
+        {place === "favourites" && <span aria-hidden="true">★ </span>}
+        {suffix ? `…${suffix}` : topic.localName}
       </span>
       <Badge topic={topic} />
     </ViewLink>

@@ -18,6 +18,7 @@ import { accessTo } from "../letters/letter-access.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
 
 export type { QueueAccess, QueueSchedule, QueueStatus, QueueWorker };
+export { surveyOf };
 
 /**
  * Returns what the functions of this folder need of a queue. Sends no request.

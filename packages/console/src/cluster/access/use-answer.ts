@@ -58,6 +58,7 @@ const CHANGING = [
   "explanation",
   "queue",
   "jobs",
+  "failed-jobs",
 ];
 
 /** Returns the function that asks for the shown answers again, after the page has changed the cluster. */

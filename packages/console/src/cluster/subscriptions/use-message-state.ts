@@ -7,6 +7,7 @@ import { useMemo } from "react";
 import { useClusterNow } from "../access/control.ts";
 import { problemOf } from "../access/problem.ts";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
+import { useQueueTopic } from "../topics/use-queue-topic.ts";
 import { useTopic } from "../topics/use-topic.ts";
 import { type MessageState, messageStates } from "./message-state.ts";
 import { type Progress, type ProgressQuery, readProgress } from "./progress.ts";
@@ -20,12 +21,14 @@ const PAUSE_MS_PER_TOPIC = 5;
 /** Returns what the cluster tells about subscriptions of a topic or partition, and asks for it again and again. */
 export function useProgress(query: ProgressQuery): Answer<Progress> {
   const { partitions, subscriptions, named } = query;
-  const topic = parseTopic(wholeName(query.topic.name)) ?? query.topic;
+  const inQueue = useQueueTopic(query.topic);
+  // The letters of a job with a long delay name its queue, and are in the queue's topics.
+  const topic = inQueue?.part === "delayed" ? inQueue.queue : (parseTopic(wholeName(query.topic.name)) ?? query.topic);
   return useAnswer<Progress>(
     ["progress", topic.name, partitions, subscriptions, named?.name],
     (cluster, signal, before) => readProgress(cluster, { ...query, topic }, signal, before),
     {
-      enabled: topic.isPersistent && partitions.length > 0 && subscriptions.length > 0,
+      enabled: topic.isPersistent && inQueue !== undefined && partitions.length > 0 && subscriptions.length > 0,
       everyMs: (progress) =>
         Math.max(
           PAUSE_MS_MIN,

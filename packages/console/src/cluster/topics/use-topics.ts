@@ -1,5 +1,6 @@
 import { each } from "@pulsewire/workbench/admin/requests";
-import { type ListedTopic, listTopics } from "@pulsewire/workbench/topics/topic-name";
+import { type QueueTopic, queuesAmong } from "@pulsewire/workbench/topics/queues";
+import { type ListedTopic, listTopics, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { type UseQueryResult, useQueries } from "@tanstack/react-query";
 import type { Cluster } from "../access/cluster.ts";
 import { useCluster } from "../access/cluster-context.tsx";
@@ -31,8 +32,24 @@ export async function topicsOf({ admin }: Cluster, namespace: string, signal?: A
   return listTopics([...new Set([...stored, ...passing])], [...new Set([...partitioned, ...passingPartitioned])]);
 }
 
+/** A topic with the queue that it belongs to, if any. */
+export type PlacedTopic = ListedTopic & { readonly inQueue?: QueueTopic | undefined };
+
+async function placedTopicsOf(cluster: Cluster, namespace: string, signal: AbortSignal): Promise<PlacedTopic[]> {
+  const topics = await topicsOf(cluster, namespace, signal);
+  const names = topics.map(({ name }) => name);
+  // A topic whose statistics cannot be read must not hide the list.
+  const queues = await queuesAmong(cluster.admin, names).catch(() => undefined);
+  return topics.map((topic) => ({ ...topic, inQueue: queues?.get(topic.name) }));
+}
+
+/** Returns whether a list shows a topic only below its queue. A search that finds the topic but not the queue shows it alone. */
+export function isFolded({ inQueue }: PlacedTopic, matches: (topic: TopicRef) => boolean): boolean {
+  return inQueue !== undefined && inQueue.part !== "waiting" && matches(inQueue.queue);
+}
+
 /** The topics of a namespace, or why they are unknown. */
-export type NamespaceTopics = Pick<UseQueryResult<ListedTopic[]>, "data" | "error">;
+export type NamespaceTopics = Pick<UseQueryResult<PlacedTopic[]>, "data" | "error">;
 
 /** Returns the topics of several namespaces, in the same order. */
 export function useTopicsOf(namespaces: readonly string[]): NamespaceTopics[] {
@@ -40,7 +57,7 @@ export function useTopicsOf(namespaces: readonly string[]): NamespaceTopics[] {
   return useQueries({
     queries: namespaces.map((namespace) => ({
       queryKey: ["topics", namespace],
-      queryFn: ({ signal }: { signal: AbortSignal }) => topicsOf(cluster, namespace, signal),
+      queryFn: ({ signal }: { signal: AbortSignal }) => placedTopicsOf(cluster, namespace, signal),
       refetchInterval: ({ state }: { state: { data?: ListedTopic[] | undefined } }) =>
         (state.data?.length ?? 0) > LARGE ? 60_000 : 3000,
     })),
