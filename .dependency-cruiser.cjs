@@ -81,7 +81,7 @@ module.exports = {
       from: { path: "^packages/(explain|capacity)/src", pathNot: tests },
       to: {
         path: "^(protocol|packages/(client|server|simulator|runtime)|test)/",
-        pathNot: ["^protocol/src/(position|rest-paths)\\.ts$", "^packages/runtime/src/kit/units\\.ts$"],
+        pathNot: ["^protocol/src/(position|queues|rest-paths)\\.ts$", "^packages/runtime/src/kit/units\\.ts$"],
       },
     },
     {

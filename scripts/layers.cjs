@@ -47,7 +47,7 @@ module.exports = {
   "packages/tools/src": [
     "commands",
     "apply",
-    "schema",
+    "queues schema",
     "admin completion dead-letters messages move replay topics",
     "policies target",
     "files terminal",

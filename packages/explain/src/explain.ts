@@ -14,6 +14,7 @@ import { ExplainError } from "./explain-error.ts";
 import type { Explanation } from "./explanation.ts";
 import { heldMessage } from "./held-message.ts";
 import { drainingKeys, unassignedKeys } from "./key-reasons.ts";
+import { type AskForPause, queueFinding } from "./queue-reasons.ts";
 import { redelivered } from "./redelivered.ts";
 import type { EarlyRule, Finding, Rule } from "./rule.ts";
 import { type Ask, StatisticsReader, type SubscriptionOfTopic } from "./statistics-reader.ts";
@@ -61,6 +62,8 @@ export interface ExplainOptions {
   pause(ms: number): Promise<void>;
   /** Returns the current time of the cluster, in ms since 1970. */
   now(): number;
+  /** Tells whether a queue is paused, which its statistics do not show. Default: that is unknown. */
+  isPaused?: AskForPause;
 }
 
 /**
@@ -73,7 +76,12 @@ export async function explain(options: ExplainOptions): Promise<Explanation> {
   const first = await reader.subscriptions(options.topic, options.subscription, isPartitioned);
   const all = await explainTopics(reader, options, isPartitioned, first);
   const [explanation] = all.sort((a, b) => severityOf(b) - severityOf(a)) as [Explanation, ...Explanation[]];
-  if (!isPartitioned) return explanation;
+  if (!isPartitioned) {
+    const { topic, subscription, isPaused } = options;
+    const { stats } = first.get(topic) as SubscriptionOfTopic;
+    const finding = await queueFinding(reader, explanation, subscription, stats, isPaused);
+    return finding === undefined ? explanation : { ...finding, topic };
+  }
   const partitions = Object.fromEntries(all.map(({ topic, reason }) => [topic, reason]));
   return { ...explanation, summary: `${overviewOf(explanation, all, first)}${explanation.summary}`, partitions };
 }

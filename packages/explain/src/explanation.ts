@@ -1,8 +1,10 @@
-/** Why a subscription receives no messages. `Delivering` and `CaughtUp` mean that nothing is wrong. */
+/** Why a subscription receives no messages. `Delivering`, `CaughtUp` and `AllSlotsBusy` mean that nothing is wrong. */
 export type Reason =
   | "NoConsumers"
   | "TooManyUnacknowledged"
   | "NoPermits"
+  | "AllSlotsBusy"
+  | "Paused"
   | "DrainingKeys"
   | "UnassignedKeys"
   | "Delayed"
@@ -43,5 +45,5 @@ export interface Explanation {
 
 /** Whether messages are delivered in spite of this reason. */
 export function isHarmless(reason: Reason): boolean {
-  return reason === "CaughtUp" || reason === "Delivering";
+  return reason === "CaughtUp" || reason === "Delivering" || reason === "AllSlotsBusy";
 }

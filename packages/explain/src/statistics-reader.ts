@@ -71,6 +71,11 @@ export class StatisticsReader {
     return new Map(found);
   }
 
+  /** Returns the subscriptions of another topic, or `undefined` if the cluster does not show that topic. */
+  async subscriptionsOn(topic: string): Promise<TopicStatistics["subscriptions"] | undefined> {
+    return (await this.#optional<TopicStatistics>(`${adminPath(topic)}/stats`))?.subscriptions;
+  }
+
   /** Reads everything else about a subscription of a topic or partition. */
   async look(
     topic: string,

@@ -31,6 +31,7 @@ export interface SubscriptionStatistics {
   readonly blockedSubscriptionOnUnackedMsgs?: boolean;
   /** When the position moved up to which everything is acknowledged, in ms since 1970. 0 if it has never moved. */
   readonly lastMarkDeleteAdvancedTimestamp?: number;
+  readonly subscriptionProperties?: Readonly<Record<string, string>>;
   readonly consumers: readonly ConsumerStatistics[];
   readonly [field: string]: unknown;
 }

@@ -1,5 +1,5 @@
 /** Plans the subscriptions of a topic. */
-import { QUEUE_MARK } from "@pulsewire/protocol/queues";
+import { hasQueueMark, QUEUE_MARK } from "@pulsewire/protocol/queues";
 import { subscriptionAdminPath } from "@pulsewire/protocol/rest-paths";
 import type { WantedSubscription, WantedTopic } from "@pulsewire/workbench/definitions/wanted-topics";
 import { deletionLoss } from "@pulsewire/workbench/topics/loss";
@@ -33,9 +33,7 @@ export async function subscriptionSteps(planning: Planning, wanted: WantedTopic)
       creations.push({ topic, action: "create-subscription", subscription, ...(mark && { mark }), ...some, ...risk });
     }
     if (QUEUE_MARK in subscription.properties) {
-      const partitions = [...having].flatMap(([name, own]) =>
-        own.subscriptionProperties?.[QUEUE_MARK] === "true" ? [] : name,
-      );
+      const partitions = [...having].flatMap(([name, own]) => (hasQueueMark(own) ? [] : name));
       if (partitions[0] !== undefined && (await storesProperties(planning, partitions[0], subscription.name))) {
         creations.push({ topic, action: "mark-queue", partitions });
       }

@@ -54,7 +54,7 @@ function parser(): Command {
   return withTargetOptions(command).addHelpText("after", EXAMPLES);
 }
 
-function countOf(given: string): number {
+export function countOf(given: string): number {
   if (/^[1-9]\d{0,14}$/.test(given)) return Number(given);
   throw new InvalidArgumentError("Use a whole number from 1.");
 }

@@ -44,7 +44,7 @@ function parser(): Command {
     .argument("[topic]", "a topic, or a namespace such as acme/shop (default: all namespaces)")
     .option("-w, --watch", "refresh until you press Ctrl-C")
     .option("--interval <seconds>", "time between two refreshes (default: 2)", seconds)
-    .option("--system", "also list the topics that the cluster itself uses")
+    .option("--system", "also list the topics that the cluster itself uses, and all five of each queue")
     .option("--json", "print JSON; with --watch, one line for each refresh")
     .addHelpText(
       "after",

@@ -3,12 +3,13 @@ import type { Letter } from "@pulsewire/workbench/letters/letter";
 import { type CauseGroup, Causes, shortErrorOf } from "@pulsewire/workbench/messages/letter-reason";
 import { LineWriter } from "@pulsewire/workbench/messages/line-writer";
 import { textOf } from "@pulsewire/workbench/messages/seen-message";
+import { formatJson } from "../terminal/json.ts";
 import { type Column, formatTable } from "../terminal/table.ts";
 
 /** Number of letters in a table, unless `--count` is given. */
 export const ROWS_MAX = 100;
 
-interface Row {
+export interface Row {
   readonly id: string;
   readonly failed: string;
   readonly key: string;
@@ -25,16 +26,20 @@ const COLUMNS: readonly Column<Row>[] = [
 
 const ERROR: Column<Row> = { title: "ERROR", text: ({ error = "" }) => error };
 
-const GROUP_COLUMNS: readonly Column<CauseGroup>[] = [
-  { title: "LETTERS", align: "right", text: ({ letters }) => formatCount(letters) },
-  { title: "CAUSE", text: ({ cause }) => cause ?? "(no reason given)" },
-];
+/** @param counted What the numbers count. */
+export function causeTable(groups: readonly CauseGroup[], counted: "letters" | "jobs"): string {
+  const columns: Column<CauseGroup>[] = [
+    { title: counted.toUpperCase(), align: "right", text: ({ letters }) => formatCount(letters) },
+    { title: "CAUSE", text: ({ cause }) => cause ?? "(no reason given)" },
+  ];
+  return formatTable(columns, groups);
+}
 
 /** Copies the start of a text, so that the row does not keep the whole payload in memory. */
 const cut = (text: string, length: number): string =>
   [...text.slice(0, length), text.length > length ? "…" : ""].join("");
 
-function rowOf(letter: Letter): Row {
+export function rowOf(letter: Letter): Row {
   const { id, publishTime, key = "", content } = letter;
   const value =
     content.kind === "encrypted" ? "(encrypted)" : content.kind === "nothing" ? "(no value)" : textOf(letter);
@@ -56,25 +61,34 @@ export async function tableOf(letters: AsyncIterable<Letter>, most: number): Pro
 export async function groupsOf(
   letters: AsyncIterable<Letter>,
   asJson: boolean,
+  counted: "letters" | "jobs" = "letters",
 ): Promise<{ groups: CauseGroup[]; ungrouped: number; text: string }> {
   const causes = new Causes();
   for await (const letter of letters) causes.add(letter);
   const groups = causes.groups();
   const lines = (): string[] =>
-    groups.map(({ cause = null, letters, filter }) => JSON.stringify({ cause, letters, filter }));
+    groups.map(({ cause = null, letters, filter }) => JSON.stringify({ cause, [counted]: letters, filter }));
   return {
     groups,
     ungrouped: causes.ungrouped,
-    text: asJson ? lines().join("\n") : formatTable(GROUP_COLUMNS, groups),
+    text: asJson ? lines().join("\n") : causeTable(groups, counted),
   };
 }
 
-/** Writes a line for each letter as fast as the reader takes them. Ends early if standard output is closed. */
-export async function printLines(letters: AsyncIterable<Letter>): Promise<void> {
+/**
+ * Writes a line for each letter as fast as the reader takes them. Ends early if standard output is closed.
+ * @param extrasOf Returns the members with which a line starts.
+ */
+export async function printLines<L extends Letter>(
+  letters: AsyncIterable<L>,
+  extrasOf?: (letter: L) => object,
+): Promise<void> {
   const writer = await LineWriter.open();
   const { stdout } = process;
   for await (const letter of letters) {
-    if (!stdout.write(`${writer.lineOf(letter)}\n`) && !(await drained(stdout))) return;
+    const own = writer.lineOf(letter);
+    const line = extrasOf ? `${formatJson(extrasOf(letter), 0).slice(0, -1)},${own.slice(1)}` : own;
+    if (!stdout.write(`${line}\n`) && !(await drained(stdout))) return;
   }
 }
 

@@ -1,6 +1,7 @@
 import { deadLetterTopic, KEEPING_SUBSCRIPTION } from "@pulsewire/protocol/letters";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { counted, formatCount } from "@pulsewire/runtime/units";
+import type { Letter } from "@pulsewire/workbench/letters/letter";
 import { unfinishedText } from "@pulsewire/workbench/letters/waiting-copies";
 import { isLetterTopic, isRetryTopic, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
@@ -13,7 +14,7 @@ import { keptLettersAdvice } from "./kept-letters.ts";
 import { findLetters, type LetterPlaces, LetterSearch, USAGE } from "./letter-search.ts";
 import { groupsOf, printLines, ROWS_MAX, tableOf } from "./list-letters.ts";
 import { countLetters, redrive } from "./redrive.ts";
-import { type DeadLetterOptions, Selection } from "./selection.ts";
+import { type DeadLetterOptions, requireKnownFields, Selection } from "./selection.ts";
 import { waitingLettersAdvice } from "./waiting-letters.ts";
 
 const note = (text: string): void => console.error(printable(text));
@@ -65,8 +66,13 @@ export function runDeadLetters(
     if (options.redrive || options.dismiss) {
       const found = await reading(countLetters(letters, places, options));
       noteForeign();
-      if (found.wanted > 0 || selection.filter.mismatch())
-        await reading(requireKnownFields(new LetterSearch(cluster, places), selection, options));
+      if (found.wanted > 0 || selection.filter.mismatch()) {
+        const again = new LetterSearch(cluster, places);
+        const read = (count?: number): AsyncIterable<Letter> => again.letters(selection, count);
+        await reading(
+          requireKnownFields({ filter: selection.filter, count: options.count, noun: "dead letter", read }),
+        );
+      }
       noteMissing();
       const code = await redrive(cluster, places, { ...found, selection }, options, runtime);
       if (code === 0) await noteAdvice(await waitingLettersAdvice(cluster, places));
@@ -109,28 +115,6 @@ function searchedText({ letterTopics, shared: { topics, skipped } }: LetterPlace
     ...(names.size === 0 ? [] : [`Looked in ${[...names].join(", ")}.`]),
     ...(skipped.length === 0 ? [] : [`Could not look for a shared dead-letter topic in ${skipped.join(", ")}.`]),
   ];
-}
-
-/** Rejects with a `UsageError` if a comparison fits no value, or selects a letter only because none has its field. */
-async function requireKnownFields(
-  search: LetterSearch,
-  selection: Selection,
-  { count }: DeadLetterOptions,
-): Promise<void> {
-  const warning = (): string | undefined => selection.filter.warning("dead letter");
-  if (count !== undefined && warning() !== undefined) {
-    // A letter after the counted ones can have the field.
-    for await (const _ of search.letters(selection)) if (warning() === undefined) break;
-  }
-  if (warning() === undefined) return;
-  const mismatch = selection.filter.mismatch();
-  if (mismatch !== undefined) throw new UsageError(printable(`--filter: ${mismatch} Nothing was changed`));
-  const matchesAnyway = selection.filter.withoutMissing();
-  for await (const letter of search.letters(selection, count)) {
-    if (matchesAnyway(letter)) continue;
-    const advice = "Letters match only because of that, so nothing was changed. Correct or remove the comparison";
-    throw new UsageError(printable(`--filter: ${warning()} ${advice}`));
-  }
 }
 
 function summaryOf(

@@ -2,13 +2,14 @@
 // The cluster does not store which topics that consumer has, so only the letters tell.
 import { PulsarError } from "@pulsewire/client";
 import { deadLetterTopic, hasCredibleOrigin, LETTER, retryLetterTopic } from "@pulsewire/protocol/letters";
-import { QUEUE_SUBSCRIPTION, STARTS_SUFFIX } from "@pulsewire/protocol/queues";
+import { QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
 import { each } from "@pulsewire/workbench/admin/requests";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { isLetterTopicOf, type Origin, sourceWithin } from "@pulsewire/workbench/letters/letter-topics";
 import { lettersIn, stretchesOf } from "@pulsewire/workbench/letters/stretches";
 import { isReadBy, type RetryWay, retryWay, workersOf } from "@pulsewire/workbench/letters/way-back";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
+import { queuesAmong } from "@pulsewire/workbench/topics/queues";
 import { parseTopic, partitionNames, type TopicRef, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import type { FoundTopic } from "../target/find-topic.ts";
 
@@ -57,17 +58,18 @@ export async function findSharedTopics(cluster: Cluster, origin: Origin): Promis
   const lists = await each(new Set([namespace, ...namespaces.flat()]), (name) =>
     orSkip(name, admin.topics.list(name, "persistent")),
   );
-  const topics = await each(firstTopicsIn(new Set(lists.flat().map(wholeName)), origin), (first) =>
+  const names = new Set(lists.flat().map(wholeName));
+  const queues = origin.subscription === QUEUE_SUBSCRIPTION ? await queuesAmong(admin, names) : undefined;
+  const isQueue = (name: string): boolean => queues?.get(name)?.part === "waiting";
+  const topics = await each(firstTopicsIn(names, origin, isQueue), (first) =>
     orSkip(deadLetterTopic(first, origin.subscription), examine(cluster, origin, first)),
   );
   return { topics: topics.flat(), skipped: skipped.sort() };
 }
 
 /** Returns the other topics after which a dead-letter topic of the subscription is named. */
-function firstTopicsIn(names: ReadonlySet<string>, origin: Origin): string[] {
+function firstTopicsIn(names: ReadonlySet<string>, origin: Origin, isQueue: (name: string) => boolean): string[] {
   const suffix = deadLetterTopic("", origin.subscription);
-  const isQueue = (name: string): boolean =>
-    origin.subscription === QUEUE_SUBSCRIPTION && names.has(name + STARTS_SUFFIX);
   return [...names].sort().flatMap((name) => {
     const topic = name.endsWith(suffix) ? parseTopic(name) : undefined;
     if (topic === undefined || isLetterTopicOf(topic, origin)) return [];

@@ -14,10 +14,10 @@
 
 import { PulsarError } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
-import { STARTS_SUFFIX } from "@pulsewire/protocol/queues";
 import type { ServerRuntime } from "@pulsewire/runtime";
 import { escapeControls, type Random, randomUuid } from "@pulsewire/runtime";
 import { each } from "@pulsewire/workbench/admin/requests";
+import { queuesAmong } from "@pulsewire/workbench/topics/queues";
 import { failure } from "../command.ts";
 import { whenCaughtUp } from "./catch-up.ts";
 import { Changes } from "./changes.ts";
@@ -64,7 +64,7 @@ async function move(options: MoveOptions, sides: Sides, runtime: ServerRuntime):
   await copy(sides, changes, copying, options);
   // The user has to know this before the switch, which cannot be cancelled.
   report.say(TRANSACTIONS_STAY);
-  const queues = namespaces.flatMap(queuesIn);
+  const queues = await queuesIn(sides, namespaces);
   if (queues.length > 0) report.say(`${JOB_IDS_STAY} This concerns ${queues.join(", ")}.`);
   if (changes.isDryRun) return planned(sides, changes, options.switch ? namespaces : []);
   report.wait();
@@ -203,12 +203,11 @@ const TRANSACTIONS_STAY =
   "Services that use transactions do not follow the switch: their transactions fail until you restart them with the new URL.";
 
 const JOB_IDS_STAY =
-  "The jobs of a queue move, but a stored job id can find nothing in the other cluster. To retry or remove a job there, look it up with QueueAdmin's jobs.";
+  "The jobs of a queue move, but a stored job id can find nothing in the other cluster. To retry or remove a job there, look it up with pulsewire queues jobs, or with QueueAdmin's jobs.";
 
-/** Returns the names of the queues in a namespace, which have the records of their workers beside them. */
-function queuesIn({ topics }: MovedNamespace): string[] {
-  const names = new Set(topics.map(({ name }) => name));
-  return [...names].filter((name) => names.has(name + STARTS_SUFFIX)).sort();
+async function queuesIn({ source }: Sides, namespaces: readonly MovedNamespace[]): Promise<string[]> {
+  const names = namespaces.flatMap(({ topics }) => topics.map(({ name }) => name));
+  return [...new Set([...(await queuesAmong(source, names)).values()].map(({ queue }) => queue.name))].sort();
 }
 
 const PROBE = `${MOVE_NAME}-probe`;

@@ -43,8 +43,11 @@ export function topicNamed(name: string): TopicRef {
   throw new UsageError(printable(`"${name}" is not the name of a topic. Use NAME or TENANT/NAMESPACE/NAME`));
 }
 
-/** Looks a topic up without creating it. Rejects with a `MissingError`, a `UsageError` or an error of the client. */
-export async function findTopic(cluster: SearchedCluster, name: string): Promise<FoundTopic> {
+/**
+ * Looks a topic up without creating it. Rejects with a `MissingError`, a `UsageError` or an error of the client.
+ * @param creation Says how to create a missing topic. Default: with `topics create`.
+ */
+export async function findTopic(cluster: SearchedCluster, name: string, creation?: string): Promise<FoundTopic> {
   const { admin } = cluster;
   const topic = topicNamed(name);
   try {
@@ -53,7 +56,7 @@ export async function findTopic(cluster: SearchedCluster, name: string): Promise
     if (partitions === 0) await ifAllowed(admin.topics.stats(topic.name));
     return { topic, partitions };
   } catch (error) {
-    throw isMissing(error) ? await missingTopic(cluster, topic) : error;
+    throw isMissing(error) ? await missingTopic(cluster, topic, creation) : error;
   }
 }
 
@@ -61,8 +64,9 @@ export async function findTopic(cluster: SearchedCluster, name: string): Promise
 export async function missingTopic(
   cluster: SearchedCluster,
   { name, namespace, localName, isPersistent }: TopicRef,
+  creation: string = creationAdvice(cluster.target, name),
 ): Promise<Error> {
-  const { admin, target } = cluster;
+  const { admin } = cluster;
   let names: string[] | undefined;
   try {
     names = await ifAllowed(admin.topics.list(namespace, isPersistent ? "persistent" : "non-persistent"));
@@ -75,7 +79,7 @@ export async function missingTopic(
   const short = name.replace(/^persistent:\/\/(public\/default\/)?/, "");
   const advice =
     nearest === undefined || nearest === localName
-      ? creationAdvice(target, name)
+      ? creation
       : `Did you mean ${short.slice(0, -localName.length)}${nearest}?`;
   return new MissingError("topic", `The topic ${name} does not exist. ${advice}`);
 }

@@ -5,6 +5,7 @@ import { counted } from "@pulsewire/runtime/units";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { createLogUpdate } from "log-update";
 import { findTopic, MissingError } from "../target/find-topic.ts";
+import { namespaceNamed } from "../target/list-topics.ts";
 import { type OpenCluster, withCluster } from "../target/open-cluster.ts";
 import { printedCommand } from "../target/printed-command.ts";
 import { isTerminal } from "../terminal/colors.ts";
@@ -38,9 +39,9 @@ export function runTopics(
       return 0;
     }
     const meter = new RateMeter(runtime.clock);
-    const isList = name === undefined || /^[^/]+\/[^/]+\/?$/.test(name);
+    const namespace = name && namespaceNamed(name);
     const look = async (isFirst: boolean): Promise<Look> => {
-      if (!isList) {
+      if (name !== undefined && !namespace) {
         const found = await findTopic(cluster, name).catch(async (error: unknown) => {
           throw (error instanceof MissingError && (await otherMeaningOf(cluster, name))) || error;
         });
@@ -49,8 +50,8 @@ export function runTopics(
       }
       let read = 0;
       using _ = new Progress(runtime.clock, () => (isFirst ? `Read ${counted(read, "topic")}` : ""));
-      const scope = { namespace: name?.replace(/\/$/, ""), withSystem: options.system === true };
-      const { topics, notes } = await readList(cluster, scope, meter, () => read++);
+      const scope = { namespace, withSystem: options.system === true };
+      const { topics, notes } = await readList(cluster, scope, meter, runtime.clock, () => read++);
       return { data: topics, text: listText(topics), notes };
     };
     const first = await look(true);

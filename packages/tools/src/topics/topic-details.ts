@@ -5,6 +5,7 @@ import { DEAD_LETTER_SUFFIX } from "@pulsewire/protocol/letters";
 import { type Clock, pause } from "@pulsewire/runtime";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { isLetterTopicOf } from "@pulsewire/workbench/letters/letter-topics";
+import { pauseOf } from "@pulsewire/workbench/queues/queue";
 import { countBacklog } from "@pulsewire/workbench/subscriptions/backlog";
 import {
   oldestWaitingTime,
@@ -12,6 +13,7 @@ import {
   subscriptionsOf,
   type TopicContents,
 } from "@pulsewire/workbench/topics/contents";
+import { queueOf } from "@pulsewire/workbench/topics/queues";
 import { listTopics, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import type { FoundTopic } from "../target/find-topic.ts";
@@ -52,6 +54,8 @@ export interface SubscriptionDetails {
 
 export interface TopicDetails extends TopicSummary {
   readonly subscriptions: readonly SubscriptionDetails[];
+  /** The full name of the queue that the topic belongs to. */
+  readonly partOfQueue?: string | undefined;
 }
 
 /** Reads the subscriptions of a topic, and finds out what blocks them. */
@@ -88,13 +92,21 @@ export async function readDetails(
     const { name, backlogEntries } = subscription;
     if (rank >= EXPLAINED_MAX) return subscription;
     const time = { pause: (ms: number) => pause(clock, ms), now: () => clock.now() };
-    const explanation = await explain({ ask, topic: topic.name, subscription: name, ...time }).catch(unlessRejected);
+    const isPaused = (queue: string): Promise<boolean | undefined> => pauseOf(cluster, queue, clock);
+    const explanation = await explain({ ask, topic: topic.name, subscription: name, isPaused, ...time }).catch(
+      unlessRejected,
+    );
     if (backlogEntries === 0) return { ...subscription, backlogMessagesMax: 0, explanation };
     const isCounted = countsMessages && backlogEntries <= COUNTED.entriesMax && partitions <= COUNTED.partitionsMax;
     const backlog = isCounted ? await countBacklog(cluster, topic, partitions, name).catch(unlessRejected) : undefined;
     return { ...subscription, backlogMessagesMax: backlog?.messagesMax, explanation };
   });
-  return { ...summary, subscriptions: (await Promise.all(examined)).sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  const partOfQueue = (await queueOf(cluster.admin, topic).catch(unlessRejected))?.queue.name;
+  return {
+    ...summary,
+    partOfQueue,
+    subscriptions: (await Promise.all(examined)).sort((a, b) => (a.name < b.name ? -1 : 1)),
+  };
 }
 
 /** Resolves with the age of each subscription's oldest waiting message in ms, as far as the cluster tells it in time. */

@@ -1,8 +1,11 @@
+import { PulsarError } from "@pulsewire/client";
+import type { Clock } from "@pulsewire/runtime";
 import { ifAllowed } from "@pulsewire/workbench/admin/requests";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { countOpenLetters } from "@pulsewire/workbench/letters/open-letters";
+import { openQueue, type QueueStatus, surveyOf } from "@pulsewire/workbench/queues/queue";
 import { clientsOf, subscriptionsOf, type TopicContents } from "@pulsewire/workbench/topics/contents";
-import { isLetterTopic, parseTopic } from "@pulsewire/workbench/topics/topic-name";
+import { isLetterTopic, parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { RateMeter } from "./rate-meter.ts";
 
 /** The figures of a topic, summed up over its partitions. */
@@ -19,7 +22,33 @@ export interface TopicSummary {
   readonly backlogEntries: number;
   /** Only for a dead-letter topic, whose backlog includes the returned and dismissed letters. */
   readonly openLetters?: { readonly count: number; readonly isEstimate: boolean };
+  /** For a queue in a list without the system topics, the size of all its topics. */
   readonly sizeBytes: number;
+  /** Only for a queue in a list. */
+  readonly queue?: QueueStatus;
+}
+
+/** Resolves with the jobs of a queue and the size of its topics, or with `undefined` if the queue is incomplete or refused. */
+export async function jobsIn(
+  cluster: Cluster,
+  topic: TopicRef,
+  clock: Clock,
+): Promise<{ status: QueueStatus; sizeBytes: number } | undefined> {
+  const queue = openQueue(cluster, topic, clock);
+  try {
+    const { status } = await surveyOf(queue);
+    const all = await Promise.all(Object.values(queue.topics).map((name) => queue.statsOf(name)));
+    return {
+      status,
+      sizeBytes: sum(
+        all.filter((stats) => stats !== undefined),
+        "storageSize",
+      ),
+    };
+  } catch (error) {
+    if (!(error instanceof PulsarError) || error.retryable) throw error;
+    return undefined;
+  }
 }
 
 export async function summaryOf(cluster: Cluster, contents: TopicContents, meter: RateMeter): Promise<TopicSummary> {

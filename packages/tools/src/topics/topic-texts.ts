@@ -1,4 +1,5 @@
 import { isHarmless } from "@pulsewire/explain";
+import { QUEUE_SUBSCRIPTION } from "@pulsewire/protocol/queues";
 import { counted, formatBytes, formatCount, formatDuration, formatRate } from "@pulsewire/runtime/units";
 import { printable } from "../printable.ts";
 import { type PrintedTarget, printedCommand } from "../target/printed-command.ts";
@@ -19,7 +20,7 @@ const TOPICS: readonly Column<ListRow>[] = [
   figure("SUBS", ({ subscriptionCount }) => formatCount(subscriptionCount)),
   figure("IN/S", ({ messagesInPerSecond }) => formatRate(messagesInPerSecond)),
   figure("OUT/S", ({ messagesOutPerSecond }) => formatRate(messagesOutPerSecond)),
-  figure("BACKLOG", (summary) => lettersText(summary) ?? entries(summary.backlogEntries)),
+  figure("BACKLOG", (summary) => jobsText(summary) ?? lettersText(summary) ?? entries(summary.backlogEntries)),
   figure("SIZE", ({ sizeBytes }) => formatBytes(sizeBytes)),
 ];
 
@@ -69,6 +70,12 @@ function entries(count: number): string {
   return count === 0 ? "0" : counted(count, "entry", "entries");
 }
 
+function jobsText({ queue }: TopicSummary): string | undefined {
+  if (queue === undefined) return undefined;
+  const states = (["waiting", "running", "delayed", "retrying", "failed"] as const).filter((state) => queue[state] > 0);
+  return `queue: ${states.map((state) => `${formatCount(queue[state])} ${state}`).join(", ") || "no jobs"}`;
+}
+
 function lettersText({ openLetters: open }: TopicSummary): string | undefined {
   return open && `${open.isEstimate ? "about " : ""}${counted(open.count, "open letter")}`;
 }
@@ -82,7 +89,7 @@ export function listText(rows: readonly ListRow[]): string {
 }
 
 export function detailsText(details: TopicDetails, target: PrintedTarget): string {
-  const { topic, partitions, producers, readers, sizeBytes, subscriptions } = details;
+  const { topic, partitions, producers, readers, sizeBytes, subscriptions, partOfQueue: queue } = details;
   const { bold } = colorsFor(process.stdout);
   const facts = [
     ...(partitions === 0 ? [] : [counted(partitions, "partition")]),
@@ -98,16 +105,22 @@ export function detailsText(details: TopicDetails, target: PrintedTarget): strin
   );
   const isCounted = subscriptions.some(({ backlogMessagesMax }) => backlogMessagesMax);
   const columns = SUBSCRIPTIONS.filter(({ title }) => isCounted || title !== "MESSAGES");
-  const reasons = subscriptions.filter(isStuck).map(({ name, explanation }) => {
-    const sentences = [explanation?.summary ?? "", explanation?.remedy ?? ""].filter(Boolean);
-    return `${bold(printable(name))}: ${sentences.map(printable).join("\n  ")}`;
-  });
+  const reasons = subscriptions
+    .filter((one) => isStuck(one) || one.explanation?.reason === "AllSlotsBusy")
+    .map(({ name, explanation }) => {
+      const sentences = [explanation?.summary ?? "", explanation?.remedy ?? ""].filter(Boolean);
+      return `${bold(printable(name))}: ${sentences.map(printable).join("\n  ")}`;
+    });
   const letters = subscriptions
-    .filter(({ deadLetterTopics }) => deadLetterTopics.length > 0)
+    .filter(({ name, deadLetterTopics }) => deadLetterTopics.length > 0 && !(queue && name === QUEUE_SUBSCRIPTION))
     .map(({ name }) => {
       const command = printable(printedCommand(target, "dead-letters", [shownTopic(topic), name]));
       return `${bold(printable(name))} has a dead-letter topic. \`${command}\` lists its letters.`;
     });
+  if (queue !== undefined) {
+    const command = printable(printedCommand(target, "queues", [shownTopic(queue)]));
+    letters.unshift(`This is one of the topics of a job queue. \`${command}\` shows all its jobs.`);
+  }
   return [
     `${bold(printable(topic))}\n${facts.join(", ")}`,
     subscriptions.length === 0

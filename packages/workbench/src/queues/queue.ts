@@ -24,7 +24,11 @@ export { surveyOf };
  * Returns what the functions of this folder need of a queue. Sends no request.
  * @param clock Its `now` is the time of the cluster.
  */
-export function openQueue(cluster: Cluster, { name }: TopicRef, clock: QueueCluster["clock"]): QueueAccess {
+export function openQueue(
+  cluster: Cluster,
+  { name }: Pick<TopicRef, "name">,
+  clock: QueueCluster["clock"],
+): QueueAccess {
   const { admin, openReader, send } = accessTo(cluster);
   return new QueueAccess(name, { admin, openReader, send, clock, client: () => cluster.client() });
 }
@@ -46,8 +50,8 @@ export interface QueueLook {
 }
 
 /**
- * Looks at a queue, also repeatedly. A look takes 5 to 8 requests, however many jobs the queue has. If the workers have stored
- * records, the first look opens a reader, which later looks share. Close the watch to close it.
+ * Looks at a queue, also repeatedly. A look takes 5 to 8 requests of the admin API, however many jobs the queue has. The first
+ * look opens a reader of the workers' records, which later looks share. Close the watch to close it.
  */
 export class QueueWatch implements AsyncDisposable {
   readonly #queue: QueueAccess;
@@ -71,6 +75,19 @@ export class QueueWatch implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.#records[Symbol.asyncDispose]();
   }
+}
+
+/** Resolves with whether a queue is paused, or with `undefined` if the cluster does not tell. It opens a reader. */
+export async function pauseOf(
+  cluster: Cluster,
+  name: string,
+  clock: QueueCluster["clock"],
+): Promise<boolean | undefined> {
+  await using records = new RecordsView(openQueue(cluster, { name }, clock));
+  return await records.read().then(
+    ({ isPaused }) => isPaused,
+    () => undefined,
+  );
 }
 
 /** Time in ms for which a job must have waited until its queue counts as behind. */

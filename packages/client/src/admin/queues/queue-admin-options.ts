@@ -4,6 +4,7 @@ import { InvalidConfigurationError } from "../../errors/errors.ts";
 import { checkObject, knownOptions } from "../../options/check-options.ts";
 import type { Producer } from "../../producing/options/producer.ts";
 import type { ProducerOptions } from "../../producing/options/producer-options.ts";
+import type { TopicToRead } from "../../producing/options/topic-definition.ts";
 import type { Reader } from "../../reading/reader.ts";
 import type { ReaderOptions } from "../../reading/reader-options.ts";
 import type { TableView } from "../../table-view/table-view.ts";
@@ -24,7 +25,7 @@ export interface QueueAdminOptions {
     /** See `PulsarClient.createReader`. */
     createReader<T>(options: ReaderOptions<T>): Promise<Reader<T>>;
     /** See `PulsarClient.createTableView`. */
-    createTableView(options: TableViewOptions): Promise<TableView>;
+    createTableView(options: TableViewOptions<Uint8Array, TopicToRead<Uint8Array>>): Promise<TableView>;
     /** See `PulsarClient.getPartitionsForTopic`. */
     getPartitionsForTopic(topic: string): Promise<string[]>;
   };

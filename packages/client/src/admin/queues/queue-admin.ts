@@ -122,7 +122,7 @@ export class QueueAdmin<T = Uint8Array> {
     return storePause(this.#queue, false);
   }
 
-  /** Resolves with whether the queue is paused. It can open a reader, so it costs more than `status`. */
+  /** Resolves with whether the queue is paused. It opens a reader, so it costs more than `status`. */
   async isPaused(): Promise<boolean> {
     await using records = new RecordsView(this.#queue);
     return (await records.read()).isPaused;

@@ -1,11 +1,8 @@
 // The records in `-STARTS` that an operator reads and changes.
 import { PAUSE_KEY, POSTPONED_KEY_PREFIX, SCHEDULE_KEY_PREFIX } from "@pulsewire/protocol/queues";
-import { COMPACTION_CURSOR } from "@pulsewire/protocol/reserved-names";
+import { defineTopic } from "../../producing/options/topic-definition.ts";
 import { parseRecord } from "../../queue/schedules/parse-record.ts";
 import type { TableView } from "../../table-view/table-view.ts";
-import { cursorOf, entriesOf, ledgerSizes } from "../inspection/positions.ts";
-import { ifExists } from "../inspection/requests.ts";
-import type { LedgerStats } from "../resources/stats.ts";
 import { missingTopic, type QueueAccess } from "./queue-access.ts";
 
 /** Stores or removes the record that pauses a queue. */
@@ -53,8 +50,8 @@ export interface QueueRecords {
 const utf8 = new TextDecoder();
 
 /**
- * Reads the records of a queue, also repeatedly. Most queues have none, and need no reader. Schedules and merging write records
- * all the time, so a reader that has been opened stays open, and receives only the changes.
+ * Reads the records of a queue, also repeatedly. Schedules and merging write records all the time, so the reader stays open,
+ * and receives only the changes.
  */
 export class RecordsView implements AsyncDisposable {
   readonly #queue: QueueAccess;
@@ -70,37 +67,26 @@ export class RecordsView implements AsyncDisposable {
     const current = this.#update(earlier);
     this.#view = current.catch(() => undefined);
     const view = await current;
-    const schedules = [...(view?.entries() ?? [])].flatMap(([key, bytes]): QueueSchedule[] => {
+    const schedules = [...view.entries()].flatMap(([key, bytes]): QueueSchedule[] => {
       if (!key.startsWith(SCHEDULE_KEY_PREFIX)) return [];
       const record = parseRecord<{ tick: number; rule: unknown }>(utf8.decode(bytes), ["tick"]);
       const name = key.slice(SCHEDULE_KEY_PREFIX.length);
       return record === undefined ? [] : [{ name, rule: String(record.rule), lastTick: record.tick || undefined }];
     });
-    return { isPaused: view?.has(PAUSE_KEY) === true, schedules: schedules.sort((a, b) => (a.name < b.name ? -1 : 1)) };
+    return { isPaused: view.has(PAUSE_KEY), schedules: schedules.sort((a, b) => (a.name < b.name ? -1 : 1)) };
   }
 
-  async #update(earlier: Promise<TableView | undefined> | undefined): Promise<TableView | undefined> {
+  async #update(earlier: Promise<TableView | undefined> | undefined): Promise<TableView> {
     const view = await earlier;
-    if (view === undefined) return this.#open();
     try {
-      await view.refresh();
-      return view;
+      // A reader of a topic with a `setup` does not create the topic again after its deletion.
+      const topic = defineTopic(await recordsOf(this.#queue), { setup: {} });
+      await view?.refresh();
+      return view ?? (await (await this.#queue.client()).createTableView({ topic }));
     } catch (error) {
-      await view.close();
+      await view?.close();
       throw error;
     }
-  }
-
-  async #open(): Promise<TableView | undefined> {
-    const { admin, client, topics } = this.#queue;
-    const log = await ifExists(admin.topics.internalStats(topics.records));
-    if (log === undefined) throw missingTopic(topics.records);
-    // Compacted records outlive the log. Pulsar leaves their ledger out while it cannot open it, but the cursor names it.
-    const { ledgerId = -1 } = (log.compactedLedger ?? {}) as Partial<LedgerStats>;
-    const noted = cursorOf(log.cursors, COMPACTION_CURSOR)?.properties ?? {};
-    const isCompacted = ledgerId >= 0 || Object.hasOwn(noted, "CompactedTopicLedger");
-    if (entriesOf(ledgerSizes(log)) === 0 && !isCompacted) return undefined;
-    return (await client()).createTableView({ topic: topics.records });
   }
 
   /** Closes the reader. A later `read` opens another one. */

@@ -1,6 +1,7 @@
 import { type Explanation, explain, isHarmless } from "@pulsewire/explain";
 import { partitionIndex, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import { useClusterNow } from "../access/control.ts";
+import { pageClock } from "../access/page-clock.ts";
 import { useAnswer } from "../access/use-answer.ts";
 import { useTopic } from "../topics/use-topic.ts";
 
@@ -20,6 +21,10 @@ export function useExplanation(topic: TopicRef, subscription: string): Explanati
         subscription,
         pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
         now: () => nowMs,
+        async isPaused(queue) {
+          const { pauseOf } = await import("@pulsewire/workbench/queues/queue");
+          return pauseOf(cluster, queue, { ...pageClock, now: () => nowMs });
+        },
       }),
     { everyMs: PERIOD_MS, enabled: backlog > 0 },
   );

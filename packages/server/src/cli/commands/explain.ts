@@ -15,7 +15,7 @@ import { type Command, Option } from "commander";
 
 const DESCRIPTION = `Explains why a subscription receives no messages: the reason, the consumer responsible, and what to do.
 
-Only reads statistics, so it can be used with every Pulsar cluster at any time.`;
+It changes nothing, so it can be used with every Pulsar cluster at any time.`;
 const REQUEST_MS = 10_000;
 
 interface Options extends TargetOptions {
@@ -45,6 +45,11 @@ export const explain: CliCommand = {
         subscription,
         pause: (ms) => pause(runtime.clock, ms),
         now: () => runtime.clock.now(),
+        async isPaused(queue) {
+          // Only this question needs the client's package, so the rest of the explanation does without it.
+          const asking = await import("@pulsewire/tools/queues/ask-for-pause").catch(() => undefined);
+          return asking?.askForPause(queue, { ...given, url }, runtime);
+        },
       });
       console.log(json === true ? formatJson(explanation) : textOf(explanation));
       return 0;

@@ -34,6 +34,9 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
     "list, inspect, create and delete topics",
     async () => (await import("@pulsewire/tools/commands/topics")).topics,
   ),
+  queues: often("show job queues, and retry, remove or pause their jobs", async () => {
+    return (await import("@pulsewire/tools/commands/queues")).queues;
+  }),
   send: often("send messages to a topic", async () => (await import("@pulsewire/tools/commands/send")).send),
   tail: often("print the messages of topics", async () => (await import("@pulsewire/tools/commands/tail")).tail),
   "dead-letters": often("list dead letters, and send them back", async () => {
@@ -47,7 +50,7 @@ export const COMMANDS: Readonly<Record<string, Entry>> = {
     return (await import("@pulsewire/tools/commands/apply")).applyCommand(() => import("../schema-rules.ts"));
   }),
   admin: often("run the commands of pulsar-admin", async () => (await import("@pulsewire/tools/commands/admin")).admin),
-  context: often("store the URLs and credentials of clusters", async () => {
+  context: rare("store the URLs and credentials of clusters", async () => {
     return (await import("@pulsewire/tools/commands/context")).context;
   }),
   health: often("check whether a cluster is ready, or wait for it", async () => (await import("./health.ts")).health),
@@ -85,6 +88,7 @@ const OTHER_NAMES: readonly (readonly [RegExp, string])[] = [
   [/^(describe|list|ls|stats)$/, "topics"],
   [/^(fsck|verify)$/, "check"],
   [/^(dlq|redrive)$/, "dead-letters"],
+  [/^(jobs?|workers)$/, "queues"],
 ];
 
 /** Loads a command. Rejects with a `UsageError` for an unknown name. */
