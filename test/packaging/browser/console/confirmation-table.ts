@@ -1,4 +1,6 @@
 // Takes each confirmation through messages that arrive while it is open.
+import { defineQueue } from "@pulsewire/client";
+import { applyQueues } from "./apply-queues.ts";
 import type { Scene, User } from "./user.ts";
 
 export interface ConfirmationRow {
@@ -23,6 +25,8 @@ const TOPIC = "acme/shop/orders";
 const SUBSCRIPTIONS = `topic/subscriptions?topic=${TOPIC}`;
 const SETTINGS = `topic/settings?topic=${TOPIC}`;
 const LETTERS = `${TOPIC}-billing-DLQ`;
+const QUEUE = "acme/shop/mails";
+const withQueue = ({ cluster }: Scene): Promise<void> => applyQueues(cluster, { mails: defineQueue(QUEUE) });
 const backlog = (messages: number): RegExp => new RegExp(`backlog of ${messages} entr`);
 const older = (messages: number): RegExp => new RegExp(`${messages} entr\\w+ (that )?\\w+ already older`);
 
@@ -159,6 +163,42 @@ export const CONFIRMATIONS: Readonly<Record<string, ConfirmationRow>> = {
     verb: "Dismiss 1 letter",
     count: () => /removes 1 dead letter/,
     outcome: /\n5 dead letters.*Dismissed 1 of 1 letter/s,
+  },
+  "clearing waiting jobs": {
+    kind: "fixed",
+    topic: QUEUE,
+    prepare: withQueue,
+    open: (user) => user.open(`queues/${QUEUE}?state=waiting`, "Clear…"),
+    verb: "Remove up to 1 job",
+    count: () => /removes up to 1 waiting job/,
+    outcome: /\n5 waiting jobs.*Removed 1 of/s,
+  },
+  "clearing delayed jobs": {
+    kind: "fixed",
+    topic: `${QUEUE}-workers-DELAYED`,
+    prepare: withQueue,
+    open: (user) => user.open(`queues/${QUEUE}?state=delayed`, "Clear…"),
+    verb: "Remove up to 1 job",
+    count: () => /removes up to 1 delayed job/,
+    outcome: /\n5 delayed jobs.*Removed 1 of/s,
+  },
+  "removing matching jobs": {
+    kind: "fixed",
+    topic: QUEUE,
+    prepare: withQueue,
+    open: (user) => user.open(`queues/${QUEUE}?state=waiting&filter=order`, "Remove matching…"),
+    verb: "Remove 1 job",
+    count: () => /removes 1 waiting job/,
+    outcome: /\n5 matching waiting jobs.*Removed 1 of 1 job/s,
+  },
+  "retrying failed jobs": {
+    kind: "fixed",
+    topic: `${QUEUE}-workers-DLQ`,
+    prepare: withQueue,
+    open: (user) => user.open(`queues/${QUEUE}?state=failed`, "Retry all…"),
+    verb: "Retry 1 job",
+    count: () => /gives 1 failed job/,
+    outcome: /\n5 failed jobs.*Retried 1 of 1 job/s,
   },
 };
 

@@ -5,6 +5,7 @@ import type { Cluster } from "@pulsewire/server";
 import { z } from "zod";
 import { controlledLabs } from "../../../../packages/server/src/cli/controlled-labs.ts";
 import { startWithControl } from "../../../../packages/server/src/start/start-cluster.ts";
+import { addDemoQueues } from "./demo-queues.ts";
 
 const Order = z.object({ order: z.string(), item: z.string(), quantity: z.number().int() });
 type Order = z.infer<typeof Order>;
@@ -70,12 +71,13 @@ export async function startDemoCluster(): Promise<DemoCluster> {
     await client.subscribe({ topic, subscription: "audit" });
     await Promise.all(Array.from({ length: 20 }, (_, i) => producer.send(`${topic} ${i}`)));
   }
+  await addDemoQueues(cluster, client, admin);
   const timer = setInterval(() => void send(40).catch(() => undefined), 100);
   return {
     cluster,
     async [Symbol.asyncDispose]() {
       clearInterval(timer);
-      await client.close();
+      await client.close({ timeoutMs: 100 });
       await cluster.close();
     },
   };

@@ -1,6 +1,8 @@
 // Takes each form through an invalid text, an emptied field, and typing in the middle.
 import assert from "node:assert/strict";
 import { eventually } from "../../hosts/programs.ts";
+import { applyQueues } from "./apply-queues.ts";
+import { mails } from "./queue-definitions.ts";
 import type { Scene } from "./user.ts";
 
 export interface FormRow {
@@ -41,6 +43,12 @@ const page =
 const withMessages = (open: FormRow["open"]) => async (scene: Scene) => {
   await using producer = await scene.client.createProducer({ topic: "orders", batchingEnabled: false });
   for (let n = 0; n < 12; n++) await producer.send(JSON.stringify({ n }));
+  await open(scene);
+};
+
+const withQueue = (open: FormRow["open"]) => async (scene: Scene) => {
+  await applyQueues(scene.cluster, { mails });
+  for (const to of ["ada", "bob"]) await scene.client.send(mails, { to });
   await open(scene);
 };
 
@@ -370,6 +378,47 @@ export const FORMS: Readonly<Record<string, FormRow | OwnRow>> = {
     outcome: /\{"n":11\}/,
   },
   "the search for topics": { open: page(""), label: "Part of the name", text: "absent", outcome: /contains “absent”/ },
+  "the search for queues": {
+    open: withQueue(page("queues")),
+    label: "Part of the name",
+    text: "absent",
+    outcome: /hides 1 queue/,
+  },
+  "the name of a queue": {
+    open: withQueue(async ({ admin, user }) => {
+      await admin.namespaces.grant("public/default", "guest", ["consume"]);
+      await user.open("queues");
+      await user.type("Token", "guest\n");
+    }),
+    needsToken: true,
+    label: "Queue",
+    invalid: ["a/b", /Enter the name/],
+    emptied: /Enter the name/,
+    text: "mails",
+    outcome: /Waiting 2/,
+  },
+  "the filter of jobs": {
+    open: withQueue(page("queues/public/default/mails?state=waiting")),
+    label: "Filter",
+    invalid: ["value.to =", /ends where/],
+    text: "value.to = bob",
+    outcome: /1 matching waiting job/,
+  },
+  "the id of a job": {
+    open: withQueue(page("queues/public/default/mails", "Find a job…")),
+    label: "Job id",
+    invalid: ["12:7", /id of a message/],
+    emptied: /Enter the id/,
+    text: "0mxh3k2qa1b2c3d-12-7",
+    outcome: /does not have this job/,
+  },
+  "the delay of a job": {
+    open: withQueue(page("queues/public/default/mails", "Add a job…")),
+    label: "Deliver after, in seconds",
+    invalid: ["-1", /not negative/],
+    text: "600",
+    outcome: /Waiting 2\s+Delayed 1/,
+  },
   "a value as JSON": { check: checkJsonValue },
   "the definition of a schema": { check: checkTrial },
   "the record of an uploaded schema": { check: checkUpload },

@@ -24,6 +24,14 @@ const PAGES: Readonly<Record<string, string>> = {
   editor: "topic/produce?topic=public/default/orders&edit=json",
   schema: "topic/schema?topic=public/default/orders",
   storage: "topic/storage?topic=public/default/orders",
+  queues: "queues",
+  queue: "queues/public/default/mails",
+  "queue-schedules": "queues/public/shop/mails",
+  "queue-paused": "queues/public/default/mails-bulk?state=waiting",
+  "queue-retrying": "queues/public/default/mails?state=retrying",
+  "queue-failed": "queues/public/default/mails?state=failed",
+  "queue-job": "queues/public/default/mails?state=failed",
+  "queue-edit": "queues/public/default/mails?state=failed",
   brokers: "brokers",
   scalable: "scalable",
   faults: "faults",
@@ -58,6 +66,11 @@ const DIALOGS: Readonly<Record<string, readonly [page: string, button: string, n
   deduplication: ["namespace", "Edit Deduplication"],
   quota: ["settings", "Edit Backlog quota by size"],
   removal: ["settings", "Remove Backlog quota by size"],
+  "queue-add": ["queue", "Add a job…"],
+  "queue-find": ["queue", "Find a job…"],
+  "queue-pause": ["queue", "Pause…"],
+  "queue-clear": ["queue-retrying", "Clear…"],
+  "queue-retry": ["queue-failed", "Retry all…"],
   upload: ["schema", "Upload a file…"],
 };
 const LOOKS = [1280, 390].flatMap((width) => (["light", "dark"] as const).map((scheme) => [width, scheme] as const));
@@ -82,7 +95,7 @@ try {
         .click();
     if (typed !== undefined) await page.getByLabel("Name", { exact: true }).fill(typed);
     await page.waitForTimeout(button === undefined ? 2500 : 1000);
-    if (["messages", "letter", "correction"].includes(name)) {
+    if (["messages", "letter", "correction", "queue-job", "queue-edit"].includes(name)) {
       // The rows move while messages arrive, so a click with the mouse would miss.
       await page.locator(".whole-row").nth(3).dispatchEvent("click");
       await page.waitForTimeout(1000);
@@ -90,6 +103,10 @@ try {
     if (name === "correction") {
       await page.getByRole("link", { name: "Edit and resend" }).click();
       await page.getByText("This letter has failed in").waitFor();
+    }
+    if (name === "queue-edit") {
+      await page.getByRole("button", { name: "Edit and retry…" }).click();
+      await page.getByText("fresh attempts").waitFor();
     }
     if (isManual) await page.waitForTimeout(15_000);
     for (const [width, colorScheme] of looks) {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { PulsarClient, tokenAuthentication } from "@pulsewire/client";
 import { PulsarAdmin } from "@pulsewire/client/admin";
+import type { Cluster } from "@pulsewire/server";
 import { startWithControl } from "../../../../packages/server/src/start/start-cluster.ts";
 import { eventually } from "../../hosts/programs.ts";
 
@@ -16,6 +17,7 @@ export interface Driver {
 }
 
 export interface Scene {
+  readonly cluster: Cluster;
   readonly user: User;
   readonly client: PulsarClient;
   readonly admin: PulsarAdmin;
@@ -45,7 +47,7 @@ export async function inScene(
   await using client = new PulsarClient({ serviceUrl: cluster.serviceUrl, ...credentials });
   const admin = new PulsarAdmin({ serviceUrl: cluster.adminUrl, ...credentials });
   await admin.subscriptions.create("orders", "billing");
-  await steps({ user: new User(driver, cluster.adminUrl), client, admin });
+  await steps({ cluster, user: new User(driver, cluster.adminUrl), client, admin });
   await driver.open("about:blank");
 }
 
