@@ -45,7 +45,7 @@ export function FindDialog({ queue, onClose }: DialogProps): ReactNode {
   return (
     <Dialog title="Find a job" onClose={onClose}>
       <Form action={useAction()} verb="Find" task={{ run }}>
-        <TextField label="Job id" hint="The jobId that send has returned, or that a log shows." isFirst {...id} />
+        <TextField label="Job id" isFirst {...id} />
       </Form>
     </Dialog>
   );

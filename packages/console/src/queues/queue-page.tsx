@@ -119,7 +119,7 @@ function Content({ queue, look }: PartProps): ReactNode {
         <Figure title="Workers" value={formatCount(status.workers)} />
       </dl>
       <nav className="tabs" aria-label="Parts of the queue">
-        <ViewLink view={{ path }} isCurrent={state === undefined}>
+        <ViewLink view={{ path, state: { state: "overview" } }} isCurrent={state === undefined}>
           Overview
         </ViewLink>
         {JOB_STATES.map((one) => (

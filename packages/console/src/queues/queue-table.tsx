@@ -24,6 +24,7 @@ const COLUMNS: readonly Column<ListedQueue>[] = [
     cell: ({ queue }) => (
       <ViewLink view={{ path: queuePath(queue) }} title={queue.name} className="whole-row queue-name">
         {queue.namespace !== "public/default" && <span className="soft">{queue.namespace}/</span>}
+        <wbr />
         {queue.localName}
       </ViewLink>
     ),

@@ -63,7 +63,7 @@ function optionsOf(parent: HTMLElement, shape: string): UPlot.Options {
     ],
     // Show at least a minute, so that the first points do not jump.
     scales: {
-      x: { range: (_, min, max) => (max === null ? lastMinute() : [Math.min(min, max - 60), max]) },
+      x: { range: ({ data: [times] }) => rangeOf(times) },
       y: { range: (_, __, max) => [0, Math.max(1, max * 1.1)] },
     },
     series: [
@@ -76,10 +76,10 @@ function optionsOf(parent: HTMLElement, shape: string): UPlot.Options {
   };
 }
 
-/** Returns the range to show before any value has arrived. */
-function lastMinute(): [number, number] {
-  const now = Date.now() / 1000;
-  return [now - 60, now];
+/** The library's own limits span days if there is only one time. */
+function rangeOf(times: ArrayLike<number>): [number, number] {
+  const last = times[times.length - 1] ?? Date.now() / 1000;
+  return [Math.min(times[0] ?? last, last - 60), last];
 }
 
 /** Returns a time such as `14:05`, or `14:05:30` between full minutes. */

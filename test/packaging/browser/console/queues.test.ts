@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 const browser = forSuite(launchChromium);
 
-async function start(queues: object) {
+async function start(queues?: object) {
   const cluster = await startWithControl({ consoleControl: true });
   const logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
   const client = new PulsarClient({ serviceUrl: cluster.serviceUrl, logger });
@@ -31,7 +31,7 @@ async function start(queues: object) {
     await client.close();
     await cluster.close();
   });
-  await applyQueues(cluster, queues);
+  if (queues) await applyQueues(cluster, queues);
   /** Leaves a failed job for each address, with the error before its dash. */
   const fail = async (tos: string[]) => {
     await using worker = await client.subscribe(mails);
@@ -81,7 +81,7 @@ it("refreshes 50 queues with at most 8 requests each and no new reader, and clos
 });
 
 it("explains an empty list, an unmarked queue, one that fails to load, and a moved clock", async () => {
-  const { cluster, client, admin, page, view } = await start({});
+  const { cluster, client, admin, page, view } = await start();
   await view.open("queues");
   await view.shows("There are no queues yet");
   await view.isAccessible("no queues");

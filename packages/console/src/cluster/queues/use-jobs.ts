@@ -10,6 +10,7 @@ import {
   type SeenJob,
 } from "@pulsewire/workbench/queues/jobs";
 import type { TopicRef } from "@pulsewire/workbench/topics/topic-name";
+import { useQueryClient } from "@tanstack/react-query";
 import { type Answer, useAnswer } from "../access/use-answer.ts";
 import { queueIn } from "./queue-access.ts";
 
@@ -38,7 +39,7 @@ export function useJobs(queue: TopicRef, state: JobState, chosen?: JobFilter): A
 
 /** Returns why a text is no id of a job, or `undefined` if it is one. */
 export function mistakeInJobId(text: string): string | undefined {
-  if (text === "") return "Enter the id of a job.";
+  if (text === "") return "Enter the id that the sender got, or that a worker has logged.";
   try {
     jobIdsOf([text]);
     return undefined;
@@ -52,9 +53,16 @@ export function mistakeInJobId(text: string): string | undefined {
  * @param likely The state to search first.
  */
 export function useJob(queue: TopicRef, jobId: string, likely: JobState | undefined): Answer<SeenJob | null> {
+  const cache = useQueryClient();
+  // A search would read all jobs of the state again.
+  const listed = (): SeenJob | undefined =>
+    cache
+      .getQueriesData<JobList>({ queryKey: ["jobs", queue.name, likely ?? ""] })
+      .flatMap(([, list]) => list?.oldest ?? [])
+      .find((job) => job.jobId === jobId);
   return useAnswer<SeenJob | null>(
     ["jobs", queue.name, "one", jobId],
-    async (cluster, _signal, before) => {
+    async (cluster, _signal, before = listed()) => {
       const access = queueIn(cluster, queue);
       if (before && (await isInState(access, before))) return before;
       const [id] = jobIdsOf([jobId]);

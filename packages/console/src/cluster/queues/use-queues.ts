@@ -1,15 +1,12 @@
 /** Finds the queues of the cluster. A role that may not list a namespace names its queues, and the tab remembers them. */
 
 import { ifAllowed } from "@pulsewire/workbench/admin/requests";
-import { queueOf, queuesAmong } from "@pulsewire/workbench/topics/queues";
+import { queueOf } from "@pulsewire/workbench/topics/queues";
 import { parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
-import { useQueries } from "@tanstack/react-query";
-import type { Cluster } from "../access/cluster.ts";
-import { useCluster } from "../access/cluster-context.tsx";
 import { sessionKey } from "../access/cluster-url.ts";
 import { type Answer, useAnswer, useRefresh } from "../access/use-answer.ts";
 import { openByName } from "../topics/use-tenants.ts";
-import { useNamespaces } from "../topics/use-topics.ts";
+import { useNamespaces, useTopicsOf } from "../topics/use-topics.ts";
 
 export interface FoundQueues {
   /** In alphabetical order. */
@@ -24,31 +21,19 @@ function openedQueues(): string[] {
   return sessionStorage.getItem(sessionKey("queues"))?.split("\n") ?? [];
 }
 
-async function queuesIn({ admin }: Cluster, namespace: string, signal: AbortSignal): Promise<TopicRef[]> {
-  const topics = await queuesAmong(admin, await admin.topics.list(namespace, "persistent", { signal }));
-  return [...topics.values()].flatMap(({ queue, part }) => (part === "waiting" ? queue : []));
-}
-
 /** Returns the queues of all namespaces that the role may list, and the opened queues of the other namespaces. */
 export function useQueues(): FoundQueues {
-  const cluster = useCluster();
   const { data: namespaces = [] } = useNamespaces();
-  const answers = useQueries({
-    queries: namespaces.map((namespace) => ({
-      queryKey: ["topics", namespace, "queues"],
-      queryFn: ({ signal }: { signal: AbortSignal }) => queuesIn(cluster, namespace, signal),
-      refetchInterval: 5000,
-    })),
-  });
+  const answers = useTopicsOf(namespaces);
   const listed = namespaces.filter((_, index) => answers[index]?.data !== undefined);
   const opened = openedQueues().flatMap((name) => parseTopic(name) ?? []);
   const queues = [
-    ...answers.flatMap(({ data = [] }) => data),
+    ...answers.flatMap(({ data = [] }) => data.filter(({ inQueue }) => inQueue?.part === "waiting")),
     ...opened.filter(({ namespace }) => !listed.includes(namespace)),
   ];
   return {
     queues: queues.sort((a, b) => (a.name < b.name ? -1 : 1)),
-    isComplete: answers.every(({ isFetched }) => isFetched),
+    isComplete: answers.every(({ data, error }) => data !== undefined || error !== null),
     failure: answers.find(({ error }) => error !== null)?.error ?? undefined,
   };
 }
