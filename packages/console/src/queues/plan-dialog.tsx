@@ -13,6 +13,8 @@ import { Confirm } from "../ui/confirm.tsx";
 export interface Planning {
   readonly title: string;
   readonly verb: "Retry" | "Remove";
+  /** The subcommand of `pulsewire queues` that does the same, and its arguments after the queue. */
+  readonly command: readonly [name: string, ...rest: string[]];
   plan(queue: QueueAccess, signal: AbortSignal | undefined): Promise<Plan>;
 }
 
@@ -20,6 +22,7 @@ export function retrying(chosen: JobFilter | undefined): Planning {
   return {
     title: "Retry failed jobs",
     verb: "Retry",
+    command: ["retry", ...(chosen ? ["--filter", chosen.text] : [])],
     plan: (queue, signal) => planRetry(queue, { matches: chosen?.filter.matches, signal }),
   };
 }
@@ -28,24 +31,36 @@ export function retryingOne(jobId: string): Planning {
   return {
     title: `Retry job ${jobId}`,
     verb: "Retry",
+    command: ["retry", "--id", jobId],
     plan: (queue, signal) => planRetry(queue, { ids: jobIdsOf([jobId]), signal }),
   };
 }
 
-export function removingMatches(state: JobState, { filter }: JobFilter): Planning {
+export function removingMatches(state: JobState, { text, filter }: JobFilter): Planning {
   return {
     title: `Remove ${state} jobs`,
     verb: "Remove",
+    command: ["remove", state, "--filter", text],
     plan: (queue, signal) => planRemoval(queue, state, { matches: filter.matches, signal }),
   };
 }
 
 export function removingOne(jobId: string): Planning {
-  return { title: `Remove job ${jobId}`, verb: "Remove", plan: (queue) => planRemovalOf(queue, jobIdsOf([jobId])) };
+  return {
+    title: `Remove job ${jobId}`,
+    verb: "Remove",
+    command: ["remove", "--id", jobId],
+    plan: (queue) => planRemovalOf(queue, jobIdsOf([jobId])),
+  };
 }
 
 export function clearing(state: JobState): Planning {
-  return { title: `Clear the ${state} jobs`, verb: "Remove", plan: (queue) => planClear(queue, state) };
+  return {
+    title: `Clear the ${state} jobs`,
+    verb: "Remove",
+    command: ["clear", state],
+    plan: (queue) => planClear(queue, state),
+  };
 }
 
 interface PlanDialogProps {
@@ -64,7 +79,9 @@ export function PlanDialog({ queue, planning, ...rest }: PlanDialogProps): React
   });
   const { answer } = preview;
   const verb = answer?.jobs ? `${planning.verb} ${jobsIn(answer)}` : planning.verb;
-  return <Confirm {...rest} title={planning.title} preview={preview} verb={verb} />;
+  const [name, ...args] = planning.command;
+  const commands = preview.change ? [["queues", name, queue.name, ...args]] : [];
+  return <Confirm {...rest} commands={commands} title={planning.title} preview={preview} verb={verb} />;
 }
 
 function jobsIn({ jobs, isBound }: Plan): string {

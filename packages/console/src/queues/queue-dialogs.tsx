@@ -25,7 +25,7 @@ export function PauseDialog({ queue, look, onClose }: DialogProps & { look: Queu
   const doubt = pauses ? pauseDoubtOf(look) : undefined;
   const preview = usePreview({
     text: `${pauseEffect(access, pauses)} ${doubt ?? ""}`,
-    change: { run: () => storePause(access, pauses) },
+    change: { command: ["queues", pauses ? "pause" : "resume", queue.name], run: () => storePause(access, pauses) },
   });
   const verb = pauses ? "Pause" : "Resume";
   return (

@@ -2,6 +2,7 @@
 import { defineQueue, FinalError, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin, QueueAdmin } from "@pulsewire/client/admin";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
+import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
 import { startWithControl } from "../../../../packages/server/src/start/start-cluster.ts";
 import { root } from "../../../support/bundle.ts";
 import { launchChromium } from "../../../support/chromium.ts";
@@ -11,6 +12,7 @@ import { openPage } from "../open-page.ts";
 import { applyQueues } from "./apply-queues.ts";
 import { bulk, mails } from "./queue-definitions.ts";
 import { QueueScreen } from "./queue-screen.ts";
+import { argumentsOf } from "./twins.ts";
 
 const SOON = { timeout: 30_000 };
 const ignore = () => undefined;
@@ -106,8 +108,11 @@ it("explains an empty list, an unmarked queue, one that fails to load, and a mov
   await view.shows("This queue has no mark");
   await view.shows("is the id of a message, and not the id of a job");
   expect(await page.getByText("keep their own time").count()).toBe(0);
-  await page.getByRole("button", { name: "+1 day" }).click();
-  await view.shows(/clock is 1 day ahead.*Workers in other processes keep their own time/);
+  await client.send(bulk, "job");
+  await view.open("queues/public/default/mails-bulk");
+  await view.shows("no workers");
+  await page.getByRole("button", { name: "+10 min" }).click();
+  await view.shows(/clock is 10 min ahead.*Workers in other processes keep their own time/);
   expect(await page.locator(".head").innerText()).not.toContain("behind");
 });
 
@@ -177,6 +182,36 @@ it("sends no correction of a job that another operator has retried meanwhile", a
   await view.shows("retried or removed meanwhile, so nothing was sent");
   expect(await page.getByLabel("to", { exact: true }).inputValue()).toBe("too late");
   await view.counts({ Waiting: 0, Delayed: 0, Retrying: 1, Failed: 1 });
+});
+
+it("shows the commands that do the same as its dialogs", async () => {
+  const { client, admin, page, view, fail } = await start({ mails });
+  const ids = await fail(["full-1", "full-2", "typo-1", "typo-2", "busy-1", "busy-2", "busy-3", "late-1"]);
+  const queue = new QueueAdmin(mails, { client, admin });
+  await view.open("queues/public/default/mails?state=failed");
+  const run = async (opener: string, expected: object) => {
+    await view.button(opener).click();
+    const args = argumentsOf(await page.locator(".command pre").textContent());
+    await page.keyboard.press("Escape");
+    const [code, output] = await runCli(...args, ...(/^(Pause|Resume)/.test(opener) ? [] : ["--yes"]));
+    expect(code, output).toBe(0);
+    expect({ ...(await queue.status()), isPaused: await queue.isPaused() }).toMatchObject(expected);
+  };
+  await view.openJob("typo-1");
+  await run("Remove…", { failed: 7, retrying: 0 });
+  await view.openJob("typo-2");
+  await run("Retry…", { failed: 6, retrying: 1 });
+  expect((await Array.fromAsync(queue.jobs("retrying"))).map(({ id }) => id)).toEqual([ids[3]]);
+  await view.button("Show only FinalError: full").click();
+  await run("Remove matching…", { failed: 4, retrying: 1 });
+  await view.button("Remove the filter").click();
+  await view.button("Retry all…").waitFor();
+  await view.button("Show only FinalError: busy").click();
+  await run("Retry matching…", { failed: 1, retrying: 4 });
+  await view.tab("Retrying");
+  await run("Clear…", { failed: 1, retrying: 0 });
+  await run("Pause…", { isPaused: true });
+  await run("Resume…", { isPaused: false });
 });
 
 it("shows no returned letter as open, no finished return as unfinished, and says what a filter hides", async () => {
