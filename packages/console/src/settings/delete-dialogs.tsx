@@ -12,10 +12,10 @@ import { type Effect, usePreview } from "../cluster/access/use-preview.ts";
 import { partsOf, usersTopics } from "../cluster/changes/examined-topics.ts";
 import { brokerSettings } from "../cluster/changes/policies.ts";
 import { deleteNamespace, deleteTenant, deleteTopic } from "../cluster/changes/resources.ts";
+import { OtherJobs } from "../topics/queue-notes.tsx";
 import { Confirm } from "../ui/confirm.tsx";
 import { CheckField } from "../ui/fields.tsx";
 import { entryCount } from "../ui/format.ts";
-import { OtherJobs } from "../ui/queue-notes.tsx";
 import { useOpenView } from "../views/view-state.tsx";
 
 function lossOf({ entries, compactedEntries, backlog }: DeletionLoss): Effect["loss"] {

@@ -14,11 +14,11 @@ import { useControl } from "../cluster/access/control.ts";
 import { type Change, type Question, usePreview } from "../cluster/access/use-preview.ts";
 import { commandLine } from "../cluster/changes/change.ts";
 import { deleteSubscription, retryTopicToLeave } from "../cluster/changes/resources.ts";
+import { OtherJobs } from "../topics/queue-notes.tsx";
 import { Confirm } from "../ui/confirm.tsx";
 import { DialogButton } from "../ui/dialog-button.tsx";
 import { CheckField, TextField, useField } from "../ui/fields.tsx";
 import { ENTRY_HELP, entryCount } from "../ui/format.ts";
-import { OtherJobs } from "../ui/queue-notes.tsx";
 import type { DialogProps } from "./dialog-props.ts";
 import { SkipDialog } from "./skip-dialog.tsx";
 

@@ -10,13 +10,13 @@ import { Figure } from "../ui/figure.tsx";
 import { ENTRY_HELP, entryCount, rate } from "../ui/format.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Loading, Notice } from "../ui/notice.tsx";
-import { QueueNote } from "../ui/queue-notes.tsx";
 import { Sparkline } from "../ui/sparkline.tsx";
 import { useTitle } from "../ui/use-title.ts";
 import { useFeatures } from "../views/page.ts";
 import { useMarked } from "../views/settings.ts";
 import { namespaceView, topicView, useViewState, ViewLink } from "../views/view-state.tsx";
 import { NewTopicButton } from "./new-topic-button.tsx";
+import { QueueNote } from "./queue-notes.tsx";
 
 /** A topic with its rates, and one of its panels. */
 export function TopicPage(): ReactNode {
