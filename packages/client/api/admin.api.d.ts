@@ -1,4 +1,4 @@
-import { A as Authentication, b as ClientTlsOptions, c as ClientRuntime, ab as RetentionPolicies, U as InactiveTopicPolicies, a as PulsarError, a7 as PulsarErrorCode, r as ProducerOptions, P as Producer, e as ConsumerOptions, C as Consumer, l as ReaderOptions, R as Reader, n as TableViewOptions } from './types-table-view-options.d.js';
+import { A as Authentication, b as ClientTlsOptions, c as ClientRuntime, ab as RetentionPolicies, U as InactiveTopicPolicies, a as PulsarError, a7 as PulsarErrorCode, r as ProducerOptions, P as Producer, e as ConsumerOptions, C as Consumer, l as ReaderOptions, R as Reader, n as TableViewOptions, j as TopicToRead } from './types-table-view-options.d.js';
 import { a as MessageId } from './types-message.d.js';
 import { T as TableView, Q as QueueDefinition } from './types-table-view.d.js';
 import './types-schema.d.js';
@@ -477,7 +477,7 @@ interface QueueAdminOptions {
         createProducer(options: ProducerOptions): Promise<Producer>;
         subscribe(options: ConsumerOptions): Promise<Consumer>;
         createReader<T>(options: ReaderOptions<T>): Promise<Reader<T>>;
-        createTableView(options: TableViewOptions): Promise<TableView>;
+        createTableView(options: TableViewOptions<Uint8Array, TopicToRead<Uint8Array>>): Promise<TableView>;
         getPartitionsForTopic(topic: string): Promise<string[]>;
     };
     readonly admin: {

@@ -67,18 +67,13 @@ export async function holdsJobs(client: PulsarClient, topic: TopicRef): Promise<
   if (!topic.isPersistent || topic.namespace === "pulsar/system" || topic.localName.startsWith("__")) return false;
   const { queue, part } = queueByName(topic.name);
   if (part === "failed" || part === "records") return false;
-  let answer = "";
-  const lookUp = async (name: string): Promise<boolean | undefined> => {
-    answer = await client.getPartitionsForTopic(name).then(
-      () => "found",
-      (error: PulsarError) => error.code,
+  const isFound = (name: string): Promise<boolean | undefined> =>
+    client.getPartitionsForTopic(name).then(
+      () => true,
+      ({ code }: PulsarError) => (code === "TopicNotFound" ? false : undefined),
     );
-    return answer === "found" || (answer === "TopicNotFound" ? false : undefined);
-  };
-  // A sender may read neither the records nor the mark. It sees the topic of long delays, which `apply` creates with the mark.
-  const isMarked = (): Promise<boolean | undefined> | undefined =>
-    answer === "AuthorizationError" ? lookUp(queueTopics(queue).delayed) : undefined;
-  return isQueue(queue, { exists: lookUp, isMarked });
+  // A sender may not read the mark. It sees the topic of long delays, which `apply` creates together with the mark.
+  return isQueue(queue, { exists: isFound, isMarked: () => isFound(queueTopics(queue).delayed) });
 }
 
 /**
