@@ -1,4 +1,4 @@
-import { type ClientCommand, type Command, TxnAction } from "@pulsewire/protocol";
+import { type ClientCommand, type Command, type Subscription, TxnAction } from "@pulsewire/protocol";
 import * as CommandType from "@pulsewire/protocol/command-types";
 import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../context/client-context.ts";
@@ -72,11 +72,12 @@ export class TransactionCoordinators {
     }));
   }
 
-  /** Adds a subscription to a transaction. Must be called before the first acknowledgement on this subscription. */
-  async addSubscription(id: TransactionId, topic: string, subscription: string): Promise<void> {
-    await this.#request(id.mostSigBits, `adding ${subscription} of ${topic} to transaction ${id}`, (requestId) => ({
+  /** Adds subscriptions to a transaction. Must be called before the first acknowledgement on these subscriptions. */
+  async addSubscriptions(id: TransactionId, subscriptions: readonly Subscription[]): Promise<void> {
+    const names = subscriptions.map(({ topic, subscription }) => `${subscription} of ${topic}`).join(", ");
+    await this.#request(id.mostSigBits, `adding ${names} to transaction ${id}`, (requestId) => ({
       type: CommandType.ADD_SUBSCRIPTION_TO_TXN,
-      body: { requestId, ...bits(id), subscription: [{ topic, subscription }] },
+      body: { requestId, ...bits(id), subscription: subscriptions },
     }));
   }
 

@@ -2,6 +2,7 @@ import { CommandType, ServerError, TxnAction } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { ConsumerOptions } from "../consuming/options/consumer-options.ts";
 import type { Message } from "../messages/message.ts";
+import { MessageId } from "../messages/message-id.ts";
 import { acks, redelivered, start, take, type WithConsumer } from "../testing/consumer-fixture.ts";
 import { isSettled, outcome } from "../testing/fixture.ts";
 import { coordinateTransactions } from "../testing/transaction-fixture.ts";
@@ -28,6 +29,22 @@ const commits = ({ broker }: WithConsumer): number =>
   broker.of(CommandType.END_TXN).filter(({ txnAction }) => txnAction === TxnAction.COMMIT).length;
 
 describe("an acknowledgement in a transaction", () => {
+  it("registers the subscriptions of one turn with one request, and each only once", async () => {
+    const f = await coordinated();
+    const others = await Promise.all(["b", "c"].map((topic) => f.client.subscribe({ topic, subscription: topic })));
+    const transaction = await f.client.newTransaction();
+    const acknowledge = (consumers: WithConsumer["consumer"][], entryId: number) =>
+      Promise.all(consumers.map((one) => one.acknowledge(MessageId.of({ ledgerId: 1, entryId }), { transaction })));
+    await acknowledge(others, 0);
+    await acknowledge([...others, f.consumer], 1);
+    await transaction.commit();
+    const requests = f.broker.of(CommandType.ADD_SUBSCRIPTION_TO_TXN);
+    expect(requests.map(({ subscription = [] }) => subscription.map((one) => one.subscription))).toEqual([
+      ["b", "c"],
+      [f.consumer.subscription],
+    ]);
+  });
+
   it("covers a batch up to its message if it is cumulative, and finishes the earlier messages", async () => {
     const f = await coordinated();
     f.broker.deliver({ entryId: 0, texts: ["a", "b", "c"] });
