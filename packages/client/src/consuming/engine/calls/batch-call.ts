@@ -14,7 +14,7 @@ export class BatchCall implements BatchContext {
   #byMessage: Map<Message<unknown>, LoanAttempt> | undefined;
   #values: MessageValues | undefined;
   #hasEnded = false;
-  #mayHaveGivenUp = false;
+  readonly #watch = { hasSeenSignal: false };
 
   constructor(attempts: readonly LoanAttempt[]) {
     const controller = new AbortController();
@@ -33,13 +33,16 @@ export class BatchCall implements BatchContext {
 
   /** Whether the handler has used `signal` or `fail` since `watchSignal`, so that a late return proves nothing. */
   get mayHaveGivenUp(): boolean {
-    return this.#mayHaveGivenUp;
+    return this.#watch.hasSeenSignal;
   }
 
   watchSignal(): void {
     const { signal } = this;
+    // The getter must not refer to `this`. V8 keeps a getter in the old generation, so all messages of the call would
+    // survive until a major collection.
+    const watch = this.#watch;
     const get = (): AbortSignal => {
-      this.#mayHaveGivenUp = true;
+      watch.hasSeenSignal = true;
       return signal;
     };
     Object.defineProperty(this, "signal", { get });
