@@ -306,11 +306,16 @@ export function encodeKeyValue(m: KeyValue, w: Writer): Writer {
   return w;
 }
 
+/** Copied, because metadata waits in queues, and V8 would move the objects of a literal to its old generation. */
+const emptyKeyValue: KeyValue = {
+    key: "",
+    value: "",
+};
+
 export function decodeKeyValue(r: Reader, length?: number): KeyValue {
   const end = endOf(r, length);
   const m: Mutable<KeyValue> = {
-    key: "",
-    value: "",
+    ...emptyKeyValue,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -576,9 +581,8 @@ export function encodeMessageMetadata(m: MessageMetadata, w: Writer): Writer {
   return w;
 }
 
-export function decodeMessageMetadata(r: Reader, length?: number): Decoded<MessageMetadata> {
-  const end = endOf(r, length);
-  const m: Mutable<Decoded<MessageMetadata>> = {
+/** Copied, because metadata waits in queues, and V8 would move the objects of a literal to its old generation. */
+const emptyMessageMetadata: Decoded<MessageMetadata> = {
     producerName: "",
     sequenceId: 0,
     publishTime: 0,
@@ -611,6 +615,12 @@ export function decodeMessageMetadata(r: Reader, length?: number): Decoded<Messa
     schemaId: undefined,
     entryHashMin: undefined,
     entryHashMax: undefined,
+};
+
+export function decodeMessageMetadata(r: Reader, length?: number): Decoded<MessageMetadata> {
+  const end = endOf(r, length);
+  const m: Mutable<Decoded<MessageMetadata>> = {
+    ...emptyMessageMetadata,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -1281,9 +1291,6 @@ export function encodeCommandAuthResponse(m: CommandAuthResponse, w: Writer): Wr
 export function decodeCommandAuthResponse(r: Reader, length?: number): CommandAuthResponse {
   const end = endOf(r, length);
   const m: Mutable<CommandAuthResponse> = {
-    clientVersion: undefined,
-    response: undefined,
-    protocolVersion: undefined,
   };
   while (r.pos < end) {
     const tag = r.uint32();
@@ -1444,11 +1451,7 @@ export function encodeCommandPartitionedTopicMetadataResponse(m: CommandPartitio
 export function decodeCommandPartitionedTopicMetadataResponse(r: Reader, length?: number): CommandPartitionedTopicMetadataResponse {
   const end = endOf(r, length);
   const m: Mutable<CommandPartitionedTopicMetadataResponse> = {
-    partitions: undefined,
     requestId: 0,
-    response: undefined,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -1461,7 +1464,7 @@ export function decodeCommandPartitionedTopicMetadataResponse(r: Reader, length?
       case 2:
         expectWireType(tag, 0);
         m.requestId = readExact64(r);
-        seen |= 2;
+        seen |= 1;
         break;
       case 3:
         expectWireType(tag, 0);
@@ -1479,7 +1482,7 @@ export function decodeCommandPartitionedTopicMetadataResponse(r: Reader, length?
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 2) throw missingField("CommandPartitionedTopicMetadataResponse", m, 2 - seen);
+  if (seen !== 1) throw missingField("CommandPartitionedTopicMetadataResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1618,14 +1621,7 @@ export function encodeCommandLookupTopicResponse(m: CommandLookupTopicResponse, 
 export function decodeCommandLookupTopicResponse(r: Reader, length?: number): CommandLookupTopicResponse {
   const end = endOf(r, length);
   const m: Mutable<CommandLookupTopicResponse> = {
-    brokerServiceUrl: undefined,
-    brokerServiceUrlTls: undefined,
-    response: undefined,
     requestId: 0,
-    authoritative: undefined,
-    error: undefined,
-    message: undefined,
-    proxyThroughServiceUrl: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -1646,7 +1642,7 @@ export function decodeCommandLookupTopicResponse(r: Reader, length?: number): Co
       case 4:
         expectWireType(tag, 0);
         m.requestId = readExact64(r);
-        seen |= 8;
+        seen |= 1;
         break;
       case 5:
         expectWireType(tag, 0);
@@ -1668,7 +1664,7 @@ export function decodeCommandLookupTopicResponse(r: Reader, length?: number): Co
         r.skipType(tag & 7);
     }
   }
-  if (seen !== 8) throw missingField("CommandLookupTopicResponse", m, 8 - seen);
+  if (seen !== 1) throw missingField("CommandLookupTopicResponse", m, 1 - seen);
   if (r.pos !== end) throw overrun();
   return m;
 }
@@ -1784,9 +1780,6 @@ export function decodeCommandGetTopicsOfNamespaceResponse(r: Reader, length?: nu
   const m: Mutable<Decoded<CommandGetTopicsOfNamespaceResponse>> = {
     requestId: 0,
     topics: NONE as readonly string[],
-    filtered: undefined,
-    topicsHash: undefined,
-    changed: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -3557,21 +3550,6 @@ export function decodeCommandConsumerStatsResponse(r: Reader, length?: number): 
   const end = endOf(r, length);
   const m: Mutable<CommandConsumerStatsResponse> = {
     requestId: 0,
-    errorCode: undefined,
-    errorMessage: undefined,
-    msgRateOut: undefined,
-    msgThroughputOut: undefined,
-    msgRateRedeliver: undefined,
-    consumerName: undefined,
-    availablePermits: undefined,
-    unackedMessages: undefined,
-    blockedConsumerOnUnackedMsgs: undefined,
-    address: undefined,
-    connectedSince: undefined,
-    type: undefined,
-    msgRateExpired: undefined,
-    msgBacklog: undefined,
-    messageAckRate: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -3716,7 +3694,6 @@ export function decodeCommandGetLastMessageIdResponse(r: Reader, length?: number
   const m: Mutable<CommandGetLastMessageIdResponse> = {
     lastMessageId: undefined as unknown as MessageIdData,
     requestId: 0,
-    consumerMarkDeletePosition: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -3917,10 +3894,6 @@ export function decodeCommandGetSchemaResponse(r: Reader, length?: number): Comm
   const end = endOf(r, length);
   const m: Mutable<CommandGetSchemaResponse> = {
     requestId: 0,
-    errorCode: undefined,
-    errorMessage: undefined,
-    schema: undefined,
-    schemaVersion: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4040,9 +4013,6 @@ export function decodeCommandGetOrCreateSchemaResponse(r: Reader, length?: numbe
   const end = endOf(r, length);
   const m: Mutable<CommandGetOrCreateSchemaResponse> = {
     requestId: 0,
-    errorCode: undefined,
-    errorMessage: undefined,
-    schemaVersion: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4146,8 +4116,6 @@ export function decodeCommandTcClientConnectResponse(r: Reader, length?: number)
   const end = endOf(r, length);
   const m: Mutable<CommandTcClientConnectResponse> = {
     requestId: 0,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4260,10 +4228,6 @@ export function decodeCommandNewTxnResponse(r: Reader, length?: number): Command
   const end = endOf(r, length);
   const m: Mutable<CommandNewTxnResponse> = {
     requestId: 0,
-    txnidLeastBits: undefined,
-    txnidMostBits: undefined,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4392,10 +4356,6 @@ export function decodeCommandAddPartitionToTxnResponse(r: Reader, length?: numbe
   const end = endOf(r, length);
   const m: Mutable<CommandAddPartitionToTxnResponse> = {
     requestId: 0,
-    txnidLeastBits: undefined,
-    txnidMostBits: undefined,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4567,10 +4527,6 @@ export function decodeCommandAddSubscriptionToTxnResponse(r: Reader, length?: nu
   const end = endOf(r, length);
   const m: Mutable<CommandAddSubscriptionToTxnResponse> = {
     requestId: 0,
-    txnidLeastBits: undefined,
-    txnidMostBits: undefined,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4699,10 +4655,6 @@ export function decodeCommandEndTxnResponse(r: Reader, length?: number): Command
   const end = endOf(r, length);
   const m: Mutable<CommandEndTxnResponse> = {
     requestId: 0,
-    txnidLeastBits: undefined,
-    txnidMostBits: undefined,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4839,10 +4791,6 @@ export function decodeCommandEndTxnOnPartitionResponse(r: Reader, length?: numbe
   const end = endOf(r, length);
   const m: Mutable<CommandEndTxnOnPartitionResponse> = {
     requestId: 0,
-    txnidLeastBits: undefined,
-    txnidMostBits: undefined,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -4979,10 +4927,6 @@ export function decodeCommandEndTxnOnSubscriptionResponse(r: Reader, length?: nu
   const end = endOf(r, length);
   const m: Mutable<CommandEndTxnOnSubscriptionResponse> = {
     requestId: 0,
-    txnidLeastBits: undefined,
-    txnidMostBits: undefined,
-    error: undefined,
-    message: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -5950,9 +5894,6 @@ export function decodeCommandScalableTopicSubscribeResponse(r: Reader, length?: 
   const end = endOf(r, length);
   const m: Mutable<CommandScalableTopicSubscribeResponse> = {
     requestId: 0,
-    error: undefined,
-    message: undefined,
-    assignment: undefined,
   };
   let seen = 0;
   while (r.pos < end) {
@@ -6375,7 +6316,6 @@ export function decodeReplicatedSubscriptionsSnapshotResponse(r: Reader, length?
   const end = endOf(r, length);
   const m: Mutable<ReplicatedSubscriptionsSnapshotResponse> = {
     snapshotId: "",
-    cluster: undefined,
   };
   let seen = 0;
   while (r.pos < end) {

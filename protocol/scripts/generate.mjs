@@ -90,9 +90,18 @@ function initial(field) {
   return zero[field.type];
 }
 
-/** Returns the bit of a required field, which stands for its place in the message. */
+/**
+ * Returns the fields that a decoded message always has. V8 is fastest if all objects of a type have the same fields. Most
+ * responses are rare, and listing their optional fields would only enlarge a page.
+ */
+function presentFields(m) {
+  const isRare = m.name.endsWith("Response") && m.name !== "CommandAckResponse";
+  return m.fieldsArray.filter((f) => f.required || f.repeated || !isRare);
+}
+
+/** Returns the bit of a required field, which stands for its place in the decoded message. */
 function bitOf(field) {
-  const index = field.parent.fieldsArray.indexOf(field);
+  const index = presentFields(field.parent).indexOf(field);
   if (index > 29) throw new Error(`${field.fullName}: a required field must be among the first 30`);
   return 1 << index;
 }
@@ -139,10 +148,18 @@ function emitMessage(m) {
 
   const required = fields.filter((f) => f.required);
   const returnType = fields.some((f) => f.repeated) ? `Decoded<${name}>` : name;
+  const initials = presentFields(m).map((f) => `    ${f.name}: ${initial(f)},`);
+  const isCopied = name === "MessageMetadata" || name === "KeyValue";
+  if (isCopied) {
+    comment(
+      "Copied, because metadata waits in queues, and V8 would move the objects of a literal to its old generation.",
+    );
+    out.push(`const empty${name}: ${returnType} = {`, ...initials, "};", "");
+  }
   out.push(`export function decode${name}(r: Reader, length?: number): ${returnType} {`);
   out.push("  const end = endOf(r, length);");
   if (fields.length) {
-    out.push(`  const m: Mutable<${returnType}> = {`, ...fields.map((f) => `    ${f.name}: ${initial(f)},`), "  };");
+    out.push(`  const m: Mutable<${returnType}> = {`, ...(isCopied ? [`    ...empty${name},`] : initials), "  };");
     if (required.length) out.push("  let seen = 0;");
     out.push("  while (r.pos < end) {", "    const tag = r.uint32();", "    switch (tag >>> 3) {");
     for (const f of fields) {

@@ -33,7 +33,7 @@ export { decodeMarker, encodeMarker, type Marker, type MarkerPosition, SOURCE_PO
 export { compareMessageIds, deserializeMessageId, EARLIEST, LATEST, serializeMessageId } from "./message-id.ts";
 export * from "./messages.ts";
 export { PartialFrame } from "./partial-frame.ts";
-export { readInt64, writeInt64 } from "./protobuf-runtime.ts";
+export { listOf, readInt64, writeInt64 } from "./protobuf-runtime.ts";
 export { Reader as ProtobufReader, Writer as ProtobufWriter } from "./protobufjs.ts";
 export { ProtocolError, type ProtocolErrorCode } from "./protocol-error.ts";
 export {

@@ -112,10 +112,19 @@ function writeLarge(w: Writer, value: number): Writer {
   return w.fixed32(groups | 0x80808080).uint32(Math.floor(value / 2 ** 28));
 }
 
+/**
+ * Returns an array that always starts in V8's young generation. Once most objects of a literal have survived one collection,
+ * as in a full queue, V8 allocates all later ones in the old generation. Each then keeps what it refers to until a major
+ * collection. Rest parameters, copies and instances of classes are exempt.
+ */
+export function listOf<T>(...values: T[]): T[] {
+  return values;
+}
+
 /** Adds a value to a repeated field. Most have one or two, and `push` would reserve room for 17. */
 export function appended<T>(values: readonly T[], value: T): readonly T[] {
-  if (values === NONE) return [value];
-  if (values.length === 1) return [values[0] as T, value];
+  if (values === NONE) return listOf(value);
+  if (values.length === 1) return listOf(values[0] as T, value);
   (values as T[]).push(value);
   return values;
 }

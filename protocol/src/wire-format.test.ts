@@ -98,6 +98,9 @@ function expectSame(actual: unknown, expected: unknown): void {
   const [a, b] = [actual, expected].map((value) =>
     JSON.stringify(value, function (key, part) {
       if (this[key] instanceof Uint8Array) return `0x${this[key].toHex()}`;
+      // The order of the fields has no meaning.
+      if (part === Object(part) && !Array.isArray(part))
+        return Object.fromEntries(Object.entries(part).sort(([x], [y]) => (x < y ? -1 : 1)));
       return typeof part === "bigint" || Object.is(part, -0) ? `${typeof part} ${part}` : part;
     }),
   );

@@ -1,3 +1,4 @@
+import { listOf } from "@pulsewire/protocol";
 import type { ChunkPlace } from "../../../messages/message-id.ts";
 import { type AckPlace, compareEntries } from "../../partition/entries/places.ts";
 import type { Loan } from "./loan.ts";
@@ -5,16 +6,27 @@ import type { Loan } from "./loan.ts";
 /** Number of entries to remember. An application that never acknowledges its messages must not fill the memory. */
 const ENTRIES_MAX = 100_000;
 
-/** The open messages of an entry, by their batch index. A message without a batch has the index 0. */
-interface Row extends ChunkPlace {
+/**
+ * The open messages of an entry, by their batch index. A message without a batch has the index 0. It has no literals, so
+ * that it stays in V8's young generation. See `listOf`.
+ */
+class Row implements ChunkPlace {
+  declare readonly ledgerId: number;
+  declare readonly entryId: number;
   /** The rows of the same ledger, by entry. */
-  readonly ledger: Map<number, Row>;
-  batchSize: number;
-  readonly loans: (Loan | undefined)[];
+  declare readonly ledger: Map<number, Row>;
+  batchSize = 0;
+  readonly loans = listOf<Loan | undefined>(undefined);
   /** One bit for each unsettled message, 16 in each number. */
-  readonly bits: number[];
+  readonly bits = listOf(0);
   /** The number of loans and set bits. */
-  size: number;
+  size = 0;
+
+  constructor({ ledgerId, entryId }: ChunkPlace, ledger: Map<number, Row>) {
+    this.ledgerId = ledgerId;
+    this.entryId = entryId;
+    this.ledger = ledger;
+  }
 }
 
 /**
@@ -139,10 +151,10 @@ export class LoanTable {
     const last = this.#last;
     let row = this.#find(place);
     if (row === undefined) {
-      const { ledgerId, entryId, batchSize } = place;
+      const { ledgerId, entryId } = place;
       const ledger = this.#ledgers.get(ledgerId) ?? new Map<number, Row>();
       if (ledger.size === 0) this.#ledgers.set(ledgerId, ledger);
-      row = { ledgerId, entryId, ledger, batchSize, loans: [undefined], bits: [0], size: 0 };
+      row = new Row(place, ledger);
       ledger.set(entryId, row);
       this.#rowCount++;
     }

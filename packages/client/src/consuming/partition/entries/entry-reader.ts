@@ -171,6 +171,56 @@ export function batchSizeOf(entry: ReceivedEntry): number {
   return entry.encrypted === true || entry.failure !== undefined ? 0 : (entry.parsed.metadata.numMessagesInBatch ?? 0);
 }
 
+/**
+ * A class, and not an object literal. If one collection finds a full receiver queue, V8 allocates all later objects of a
+ * literal in the old generation, where each keeps the bytes of its entry until a major collection. The fields are only
+ * declared, so that a page does not list them twice.
+ */
+class DeliveredEntry implements EntryContext {
+  declare readonly owner: EntryContext["owner"];
+  declare readonly generation: EntryContext["generation"];
+  declare readonly life: EntryContext["life"];
+  declare readonly topic: EntryContext["topic"];
+  declare readonly partition: EntryContext["partition"];
+  declare readonly ledgerId: EntryContext["ledgerId"];
+  declare readonly entryId: EntryContext["entryId"];
+  declare fingerprint: number | undefined;
+  declare readonly redeliveryCount: EntryContext["redeliveryCount"];
+  declare readonly metadata: EntryContext["metadata"];
+  declare readonly brokerEntryMetadata: EntryContext["brokerEntryMetadata"];
+  declare readonly batchSize: EntryContext["batchSize"];
+  declare readonly isAlone: EntryContext["isAlone"];
+  declare readonly started: EntryContext["started"];
+  declare readonly batch: EntryContext["batch"];
+  declare readonly chunks: EntryContext["chunks"];
+  declare readonly encrypted: EntryContext["encrypted"];
+  declare readonly failure: EntryContext["failure"];
+  declare readonly values: EntryContext["values"];
+
+  constructor(entry: ReceivedEntry, payload: Uint8Array, origin: EntryOrigin) {
+    const { command, parsed } = entry;
+    this.owner = origin.owner;
+    this.generation = origin.owner.generation;
+    this.life = origin.owner.life;
+    this.topic = origin.topic;
+    this.partition = origin.partition;
+    this.ledgerId = command.messageId.ledgerId;
+    this.entryId = command.messageId.entryId;
+    this.fingerprint = undefined;
+    this.redeliveryCount = command.redeliveryCount ?? 0;
+    this.metadata = parsed.metadata;
+    this.brokerEntryMetadata = parsed.brokerEntryMetadata;
+    this.batchSize = batchSizeOf(entry);
+    this.isAlone = permitsOf(entry) === 1;
+    this.started = { count: 0 };
+    this.batch = payload;
+    this.chunks = entry.chunks;
+    this.encrypted = entry.encrypted === true;
+    this.failure = entry.failure;
+    this.values = origin.values;
+  }
+}
+
 /** Returns whether the application needs a message. */
 export type Wanted = (batchIndex: number) => boolean;
 
@@ -184,33 +234,9 @@ export function messagesOf(
   origin: EntryOrigin,
   wanted: Wanted,
 ): ReceivedMessage[] {
-  const { command, parsed } = entry;
-  const { metadata, brokerEntryMetadata } = parsed;
-  const { ledgerId, entryId } = command.messageId;
-  const batchSize = batchSizeOf(entry);
-  const context: EntryContext = {
-    owner: origin.owner,
-    generation: origin.owner.generation,
-    life: origin.owner.life,
-    topic: origin.topic,
-    partition: origin.partition,
-    ledgerId,
-    entryId,
-    fingerprint: undefined,
-    redeliveryCount: command.redeliveryCount ?? 0,
-    metadata,
-    brokerEntryMetadata,
-    batchSize,
-    isAlone: permitsOf(entry) === 1,
-    started: { count: 0 },
-    batch: payload,
-    chunks: entry.chunks,
-    encrypted: entry.encrypted === true,
-    failure: entry.failure,
-    values: origin.values,
-  };
-  if (batchSize === 0) return wanted(-1) ? [new ReceivedMessage(context, -1, 0, payload.length, payload.length)] : [];
-  return batchedMessages(context, command.ackSet ?? [], wanted);
+  const context = new DeliveredEntry(entry, payload, origin);
+  if (context.batchSize > 0) return batchedMessages(context, entry.command.ackSet ?? [], wanted);
+  return wanted(-1) ? [new ReceivedMessage(context, -1, 0, payload.length, payload.length)] : [];
 }
 
 function batchedMessages(context: EntryContext, ackSet: readonly Bits64[], wanted: Wanted): ReceivedMessage[] {
