@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { bundle, root } from "../support/bundle.ts";
 
@@ -17,9 +17,7 @@ export interface Bundles {
 
 /** Bundles the programs into a folder of the repository. */
 export async function makeBundles(): Promise<Bundles> {
-  const cache = join(root, ".cache");
-  await mkdir(cache, { recursive: true });
-  const folder = await mkdtemp(join(cache, "bench-"));
+  const folder = await mkdtemp(join(root, ".cache", "bench-"));
   const make = async (entry: string): Promise<{ outfile: string; bytes: number }> => {
     const outfile = join(folder, basename(entry).replace(/ts$/, "mjs"));
     return { outfile, bytes: await bundle({ entry, outfile }) };

@@ -1,5 +1,5 @@
 import type { Bundles } from "./bundle.ts";
-import type { Findings } from "./figures.ts";
+import type { Figure, Findings } from "./figures.ts";
 
 /** Options of the suites `everyday` and `everyday-real`. */
 export interface EverydayOptions {
@@ -25,6 +25,8 @@ export interface Context {
   buildPackages(): void;
   /** Prints the current measurement. */
   progress(text: string): void;
+  /** Prints figures that are final before the suite ends, and returns them. The suite's findings must still have them. */
+  show(figures: readonly Figure[]): readonly Figure[];
   /** Reports a peer that cannot run, which fails `--check`. */
   skip(what: string, reason: string): void;
 }

@@ -45,10 +45,13 @@ export async function startDurable(bundle: string, flags: readonly string[] = []
 /** The name of the real broker in the tables. */
 export const REAL = "Apache Pulsar";
 
-/** Returns whether the real broker is installed with its tools, and reports it as skipped otherwise. */
-export function hasReal({ skip }: Context): boolean {
-  if (["lib", "lib-tools"].every((folder) => existsSync(join(realPulsarHome, folder, ".done")))) return true;
-  skip(REAL, "run test/interop/real-pulsar/setup.sh, or set REAL_PULSAR_HOME");
+/** Returns whether the real broker is installed, and reports it as skipped otherwise. Few suites also need its tools. */
+export function hasReal({ skip }: Pick<Context, "skip">, { needsTools = false } = {}): boolean {
+  const parts = { broker: "lib", ...(needsTools && { tools: "lib-tools" }) };
+  const [missing] =
+    Object.entries(parts).find(([, folder]) => !existsSync(join(realPulsarHome, folder, ".done"))) ?? [];
+  if (missing === undefined) return true;
+  skip(REAL, `${realPulsarHome} has no ${missing}; run its setup.sh, or set REAL_PULSAR_HOME`);
   return false;
 }
 

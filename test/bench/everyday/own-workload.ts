@@ -6,6 +6,7 @@ import type {
   PulsarClient,
   RunOptions,
   Schema,
+  Transaction,
 } from "@pulsewire/client";
 import { defineTopic } from "@pulsewire/client";
 import { acknowledging, messages$, sendTo } from "@pulsewire/client/rxjs";
@@ -45,6 +46,12 @@ export function ownWorkload<T extends Pick<Order, "id" | "customer">>(
   const use = (message: Message<T>): void => {
     const { type } = message.properties;
     assertUnchanged(isWhole(message), type);
+  };
+  const sendResult = (message: Message<T>, transaction: Transaction): Promise<unknown> => {
+    // Each access to `value` decodes the payload, which Java's program does once.
+    const { value, properties } = message;
+    assertUnchanged(values.isWhole(value), properties.type);
+    return client.send(RESULTS, value.id, { transaction });
   };
 
   return async (topic, count) => {
@@ -90,20 +97,24 @@ export function ownWorkload<T extends Pick<Order, "id" | "customer">>(
           const stop = new AbortController();
           await consumer.runBatches(
             async (messages, { transaction }) => {
-              await Promise.all(
-                messages.map((message) => {
-                  // Each access to `value` decodes the payload, which Java's program does once.
-                  const { value, properties } = message;
-                  assertUnchanged(values.isWhole(value), properties.type);
-                  return client.send(RESULTS, value.id, { transaction });
-                }),
-              );
+              await Promise.all(messages.map((message) => sendResult(message, transaction)));
               left -= messages.length;
               if (left === 0) stop.abort();
             },
             { maxMessages: TRANSACTION_MESSAGES, transaction: true, signal: stop.signal, onError: () => "stop" },
           );
           if (left !== 0) throw new Error(`the handler stopped with ${left} messages left`);
+        } else if (row.way === "transaction loop") {
+          while (left > 0) {
+            const messages = await consumer.batchReceive({ maxNumMessages: TRANSACTION_MESSAGES, timeoutMs: 100 });
+            if (messages.length === 0) continue;
+            const transaction = await client.newTransaction();
+            for (const message of messages) void sendResult(message, transaction);
+            void consumer.acknowledge(messages, { transaction });
+            // As in Java, the commit awaits the sends and the acknowledgements, and fails if one of them has failed.
+            await transaction.commit();
+            left -= messages.length;
+          }
         } else {
           while (left-- > 0) {
             const message = await consumer.receive();

@@ -15,10 +15,10 @@ export interface Row {
   /** The validator of the orders masks the customer. */
   readonly mask?: true;
   /**
-   * With `transactions`, a worker reads batches, sends a result for each message, and commits both together. Default: loops
-   * of `send`, and one of `receive` and `acknowledge`.
+   * With `transactions`, a worker reads batches, sends a result for each message, and commits both together. With
+   * `transaction loop`, it does that by hand. Default: loops of `send`, and one of `receive` and `acknowledge`.
    */
-  readonly way?: "run" | "rxjs" | "transactions";
+  readonly way?: "run" | "rxjs" | "transactions" | "transaction loop";
   readonly type?: "Shared" | "Key_Shared";
   readonly concurrency?: number;
   readonly keyBatches?: true;
@@ -80,6 +80,7 @@ export const ROWS = {
   "Java's work": JAVAS_WORK,
   "official, typed service by hand": { ...SERVICE, api: "official", value: "hand-zod" },
   transactions: { ...JAVAS_WORK, way: "transactions" },
+  "Java's transactions": { ...JAVAS_WORK, way: "transaction loop" },
   "await each send": ONE_AT_A_TIME,
   "official, await each send": { ...ONE_AT_A_TIME, api: "official" },
   compat: { api: "compat" },

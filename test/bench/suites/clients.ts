@@ -104,7 +104,7 @@ function ratesOf({ produced_per_s, consumed_per_s, single_per_s }: PeerLine): st
 }
 
 async function run(context: Context): Promise<Findings> {
-  if (!hasReal(context)) return { figures: [], notes: [] };
+  if (!hasReal(context, { needsTools: true })) return { figures: [], notes: [] };
   const ready = await peers(context);
   const all = plans(context.quick);
   const results: Result[] = [];

@@ -140,13 +140,15 @@ async function run(context: Context): Promise<Findings> {
   }
   const figures: Figure[] = [];
   const inTurns = async (what: string, measure: (side: Side, round: number) => Promise<Figure[]>): Promise<void> => {
+    const all: Figure[] = [];
     for (let round = 0; round < rounds; round++) {
       for (const side of orderOf(sides, round)) {
         progress(`${side.who}: ${what}, round ${round + 1} of ${rounds}`);
         settleDisk();
-        figures.push(...(await measure(side, round)));
+        all.push(...(await measure(side, round)));
       }
     }
+    figures.push(...context.show([...mediansOf(all), ...leadsByRound(all)]));
   };
   for (const count of WRITERS) await inTurns(`${count} writers`, (side, round) => writers(side, count, round, context));
   await inTurns("backlog", (side, round) => backlog(side, round, context));
@@ -154,7 +156,7 @@ async function run(context: Context): Promise<Findings> {
     "One bookie, E/Qw/Qa 1/1/1, synced journals. Each writer waits for its receipt. Small caches, so that the backlog is read from files.",
     `The servers take turns in ${rounds} rounds. A lead is the median of the ratios within each round.`,
   ];
-  return { figures: [...mediansOf(figures), ...leadsByRound(figures)], notes };
+  return { figures, notes };
 }
 
 /** Measures durable messages from client to disk, with one and with many writers. */

@@ -14,7 +14,7 @@ const PLAN: Plan = { messages: 50_000, rounds: 7, warmUp: { rounds: 2, ms: 2000 
 const REAL_PLAN: Plan = { messages: 40_000, rounds: 9, warmUp: { rounds: 3, ms: 0, untilLevel: true } };
 const QUICK_PLAN: Plan = { messages: 10_000, rounds: 2, warmUp: { rounds: 2, ms: 0 } };
 const REAL_ROWS: readonly RowName[] = ["Java", "Java's work", "typed service", "Go"];
-const TRANSACTION_ROWS: readonly RowName[] = ["transactions", "Java, transactions"];
+const TRANSACTION_ROWS: readonly RowName[] = ["transactions", "Java, transactions", "Java's transactions"];
 /** In KB. */
 const PAGE_TARGETS: readonly [PageName, number?][] = [
   ["watch$", 90],
@@ -41,7 +41,7 @@ async function findingsOf(entrants: readonly Entrant[], full: Plan, context: Con
     `A pause is the time between two ticks of a timer of ${TICK_MS} ms, so an idle event loop shows about ${TICK_MS} ms.`,
   ];
   if (together) notes.push("Each row ran at the same time as its baseline. For rates and pauses, use --in-turns.");
-  return { figures: figuresOf(series), notes };
+  return { figures: [...context.show(figuresOf(series))], notes };
 }
 
 async function onOurServer(context: Context): Promise<Findings> {

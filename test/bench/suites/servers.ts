@@ -108,7 +108,7 @@ async function measureAll(
   measure: typeof measureInMemory,
   rounds: number = context.quick ? 1 : ROUNDS,
 ): Promise<Findings> {
-  if (!hasReal(context)) return { figures: [], notes: [] };
+  if (!hasReal(context, { needsTools: true })) return { figures: [], notes: [] };
   const figures: Figure[] = [];
   const compared = kinds.filter(({ runsOnce }) => !runsOnce);
   const turns = Array.from({ length: rounds }, (_, round) => (round === 0 ? kinds : orderOf(compared, round)));

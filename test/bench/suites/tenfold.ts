@@ -7,7 +7,7 @@ import { summaryOf } from "../rounds.ts";
 import type { Costs } from "../tenfold/measure-row.ts";
 import { ROWS } from "../tenfold/rows.ts";
 
-async function run({ quick, progress, buildPackages, everyday }: Context): Promise<Findings> {
+async function run({ quick, progress, show, buildPackages, everyday }: Context): Promise<Findings> {
   buildPackages();
   using installation = await install(root);
   const program = await addProgram(installation.folder, "tenfold/measure-row.ts");
@@ -24,11 +24,12 @@ async function run({ quick, progress, buildPackages, everyday }: Context): Promi
     const common = { what: `${what}: ${(10 * size).toLocaleString("en")}`, who: OURS, unit: "×", more: false };
     const ratios = rounds.map(([, large]) => large.feature / large.baseline);
     const growths = rounds.map(([small, large]) => large.feature / small.feature);
-    if (ratioMax !== undefined) {
-      const limits = { target: ratioMax, ...(isOnlyTarget && { required: false as const }) };
+    if (rounds.every(([, large]) => large.baseline > 0)) {
+      const limits = ratioMax !== undefined && { target: ratioMax, ...(isOnlyTarget && { required: false as const }) };
       figures.push({ ...common, section: "Beside the baseline", ...summaryOf(ratios), ...limits });
     }
     figures.push({ ...common, section: "Beside a tenth of the input", ...summaryOf(growths), target: growthMax });
+    show(figures);
   }
   return {
     figures,

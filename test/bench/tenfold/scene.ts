@@ -26,7 +26,7 @@ export interface Row {
   readonly meter?: "client" | "server" | "promises";
   /** Whether the row warms up on the large input, because the small one ends before V8 has optimized the code. */
   readonly needsOptimizedCode?: true;
-  /** The limit of the cost of the large input, as a multiple of the baseline's. Absent if the row has no baseline. */
+  /** The limit of the cost of the large input, as a multiple of the baseline's. Default: the ratio has no limit. */
   readonly ratioMax?: number;
   /** Whether `--check` ignores that limit. */
   readonly isOnlyTarget?: true;
