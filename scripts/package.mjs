@@ -210,12 +210,27 @@ async function writeTypes(all) {
   const declared = await declarations({ folder, entries: node, external });
   for (const { name, text } of declared) {
     const commonJs = text.replaceAll(/(["']\.\/[\w.-]+)\.js(["'])/g, "$1.cjs$2");
-    writeFileSync(join(dist, `${name}.d.cts`), commonJs);
-    if (node[name] === undefined || onlyCommonJs.has(name)) continue;
-    const complete = modules.includes(name) || /export default|as default/.test(text);
-    writeFileSync(join(dist, `${name}.d.ts`), complete ? commonJs : `export * from "./${name}.cjs";\n`);
+    const isDual = node[name] !== undefined && !onlyCommonJs.has(name);
+    const hasDefault = isDual && /^export \{.* as default\b/m.test(text);
+    const own = hasDefault ? movedToChunk(name, commonJs) : commonJs;
+    writeFileSync(join(dist, `${name}.d.cts`), own);
+    if (!isDual) continue;
+    const complete = modules.includes(name) || hasDefault;
+    writeFileSync(join(dist, `${name}.d.ts`), complete ? own : `export * from "./${name}.cjs";\n`);
   }
   return declared.length;
+}
+
+/**
+ * Writes the declarations of an entry with a default export to a chunk, and returns those that export them again. An ES
+ * module cannot take that export from the entry's CommonJS file, so both would otherwise need the whole text.
+ */
+function movedToChunk(name, text) {
+  writeFileSync(join(dist, `types-${name}.d.cts`), text.replace(/^(export \{.*) as default\b/m, "$1"));
+  const lists = text
+    .match(/^export (type )?\{.*\}(?=;$)/gm)
+    .map((list) => list.replaceAll(/[\w$]+ as (?!default\b)/g, ""));
+  return lists.map((list) => `${list} from "./types-${name}.cjs";\n`).join("");
 }
 
 const { node, browser, programs, onlyCommonJs } = entries();
