@@ -16,6 +16,21 @@ describe("the attempts of a job", () => {
     expect(await t.pitfalls()).toEqual([]);
   });
 
+  it("leave the stack of the last error in the dead letter, without credentials", async () => {
+    const { t, jobs, send, pass, dead } = await startQueue({ attempts: 2 });
+    const cause = new Error("postgres://ada:S3CR3T@db/shop is down");
+    const printReport = (): never => {
+      throw new Error("no paper", { cause });
+    };
+    const worker = await t.client.subscribe(jobs);
+    void worker.run(({ value }, { attempt }) => (value === "bad" && attempt === 2 ? printReport() : Promise.reject(7)));
+    await send("bad", "odd");
+    await pass(10_000);
+    const stacks = Object.fromEntries((await dead()).map((one) => [one.text(), one.properties.DEAD_LETTER_STACK]));
+    expect(stacks).toEqual({ bad: expect.stringMatching(/^at printReport .*attempts.test.ts:\d+/), odd: undefined });
+    expect(stacks.bad).not.toContain("S3CR3T");
+  });
+
   it("survive deployments, and none starts early", async () => {
     const { work, send, pass, dead } = await startQueue({ attempts: 3, retryDelayMs: 2500 }, { pulsarVersion: "4.2" });
     await send("bad");

@@ -39,7 +39,7 @@ interface Letter {
   readonly kind: "retry" | "dead-letter";
   readonly topic: string;
   readonly attempts: number;
-  readonly reason: { readonly name: string; readonly text: string | undefined };
+  readonly reason: { readonly name: string; readonly text?: string | undefined };
 }
 
 /**

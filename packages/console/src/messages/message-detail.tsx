@@ -107,7 +107,8 @@ function Actions({ topic, message }: { topic: TopicRef; message: SeenMessage }):
 
 function Facts({ message }: { message: SeenMessage }): ReactNode {
   const { key, eventTime, batchIndex, batchSize, partition, schemaVersion, replicatedFrom } = message;
-  const shownAbove: string[] = errorTextOf(message) === undefined ? [] : [LETTER.error, LETTER.errorMessage];
+  const shownAbove: string[] =
+    errorTextOf(message) === undefined ? [] : [LETTER.error, LETTER.errorMessage, LETTER.stack];
   return (
     <dl className="facts">
       {key !== undefined && <Fact title="Key">{key}</Fact>}

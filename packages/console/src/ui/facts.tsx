@@ -1,3 +1,4 @@
+import { LETTER } from "@pulsewire/protocol/letters";
 import { errorTextOf } from "@pulsewire/workbench/messages/letter-reason";
 import type { SeenMessage } from "@pulsewire/workbench/messages/seen-message";
 import type { ReactNode } from "react";
@@ -14,6 +15,7 @@ export function Fact({ title, children }: { title: string; children: ReactNode }
 
 /** Says why a message has failed, and why its value cannot be decoded. Shows nothing for other messages. */
 export function Failure({ message }: { message: SeenMessage }): ReactNode {
+  const stack = message.properties[LETTER.stack];
   const error = errorTextOf(message);
   return (
     <>
@@ -21,6 +23,7 @@ export function Failure({ message }: { message: SeenMessage }): ReactNode {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard must be able to scroll it.
         <p className="failure" tabIndex={0}>
           {error}
+          {stack !== undefined && <small className="stack">{stack}</small>}
         </p>
       )}
       {message.problem !== undefined && <p className="bad">The value cannot be decoded: {message.problem}</p>}

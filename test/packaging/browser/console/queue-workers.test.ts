@@ -147,7 +147,9 @@ it("counts, retries, corrects, removes, pauses and adds jobs as the workers see 
   await handlersSee("done", done);
   await view.tab("Failed");
   await view.openJob("typo-1");
-  await expect.poll(() => view.job.innerText(), SOON).toContain("FinalError: the address has no <domain>");
+  await expect
+    .poll(() => view.job.innerText(), SOON)
+    .toMatch(/FinalError: the address has no <domain>\s+at work \(.*queue-worker.ts:\d+/);
   await view.isAccessible("a failed job");
   await view.button("Edit and retry…").click();
   await view.shows("This gives 1 failed job of mails fresh attempts");

@@ -12,7 +12,9 @@ const TEXT_MAX = 1000;
 export interface Reason {
   readonly name: string;
   /** `undefined` if the application has redacted it. */
-  readonly text: string | undefined;
+  readonly text?: string | undefined;
+  /** What else the letter stores of the error. */
+  readonly properties?: Readonly<Record<string, string>>;
 }
 
 /** Why a message becomes a dead letter. */
@@ -38,12 +40,12 @@ export function reasonFor(error: unknown, redact: NonNullable<DeadLetterPolicy["
     if (typeof own === "string") name = cut((own === "Error" && type?.name) || own, NAME_MAX);
     const whole = unredactedTextOf(error);
     const text: unknown = typeof redact === "function" ? redact(whole, error) : whole;
-    if (typeof text !== "string") return { name, text: undefined };
+    if (typeof text !== "string") return { name };
     // Cut after the redaction, because half of a credential is not recognized.
     return { name, text: cut(withoutCredentials(cut(text, 4 * TEXT_MAX)), TEXT_MAX) };
   } catch {
     // Store no text if its redaction has failed, because it can contain a secret.
-    return { name, text: undefined };
+    return { name };
   }
 }
 
@@ -59,6 +61,7 @@ export function reasonProperties(
     [LETTER.attempts]: String(attempts),
     [LETTER.time]: new Date(nowMs).toISOString(),
     [LETTER.consumer]: consumerName,
+    ...reason.properties,
   };
 }
 
