@@ -27,7 +27,7 @@ beforeAll(async () => {
 const browser = forSuite(launchChromium);
 
 async function startServer() {
-  if (chosenServer("ours", "real") === "ours") {
+  if (chosenServer("ours", "real") !== "real") {
     const cluster = await startCluster({ settings: SITE_SETTINGS });
     const { serviceUrl, adminUrl } = cluster;
     return { serviceUrl, adminUrl, consoleUrl: adminUrl, stop: () => cluster.close() };

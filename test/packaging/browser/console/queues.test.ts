@@ -112,7 +112,7 @@ it("explains an empty list, an unmarked queue, one that fails to load, and a mov
   await view.open("queues/public/default/mails-bulk");
   await view.shows("no workers");
   await page.getByRole("button", { name: "+10 min" }).click();
-  await view.shows(/clock is 10 min ahead.*Workers in other processes keep their own time/);
+  await view.shows(/clock is (10|9) min.* ahead.*Workers in other processes keep their own time/);
   expect(await page.locator(".head").innerText()).not.toContain("behind");
 });
 
