@@ -38,6 +38,18 @@ export class KeyTree {
     return copy;
   }
 
+  /** Returns an independent tree with the same keys, and a replacement for each value. */
+  map(replace: (stored: StoredValue) => StoredValue): KeyTree {
+    const tree = new KeyTree();
+    const copy = ({ stored, children }: TreeNode): TreeNode => {
+      const node: TreeNode = { stored: stored && replace(stored), children: new Map(), owner: tree.#owner };
+      children.forEach((child, name) => void node.children.set(name, copy(child)));
+      return node;
+    };
+    tree.#root = copy(this.#root);
+    return tree;
+  }
+
   get(key: string): StoredValue | undefined {
     return this.#find(key)?.stored;
   }

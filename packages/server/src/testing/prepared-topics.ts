@@ -15,7 +15,6 @@ import type { InternalClusterOptions } from "../cluster/options/resolved-options
 import { type RunningCluster, startRunningCluster } from "../cluster/running-cluster.ts";
 import { ClusterSnapshot } from "../cluster/snapshot/cluster-snapshot.ts";
 import type { SnapshotContent } from "../cluster/snapshot/snapshot-content.ts";
-import { KeyTree } from "../metadata/index.ts";
 
 /** The number of different preparations that a process keeps. */
 const KEPT_MAX = 16;
@@ -44,13 +43,13 @@ export class PreparedTopics {
     const { metadata, takenAtMs } = this.#content;
     const decoder = new TextDecoder();
     const encoder = new TextEncoder();
-    const tree = new KeyTree();
-    for (const [key, stored] of metadata.tree.entries()) {
+    const [then, now] = [takenAtMs, nowMs].map((ms) => `":${ms}`) as [string, string];
+    const tree = metadata.tree.map(({ value, stat, owner }) => {
       // Each value is JSON. Within its strings, a quote would be escaped.
-      const parts = decoder.decode(stored.value).split(`":${takenAtMs}`);
-      const value = parts.length === 1 ? stored.value : encoder.encode(parts.join(`":${nowMs}`));
-      tree.set(key, { ...stored, value, stat: { ...stored.stat, createdMs: nowMs, modifiedMs: nowMs } });
-    }
+      const text = decoder.decode(value);
+      const dated = text.includes(then) ? encoder.encode(text.replaceAll(then, now)) : value;
+      return { value: dated, stat: { ...stat, createdMs: nowMs, modifiedMs: nowMs }, owner };
+    });
     return new ClusterSnapshot({ ...this.#content, takenAtMs: nowMs, metadata: { ...metadata, tree } });
   }
 
