@@ -7,9 +7,7 @@ import type { BenchServer } from "./servers.ts";
 export const shippedFile = (name: string, file: string): string => join(root, "packages", name, "dist", file);
 
 export function buildPackages(): void {
-  for (const name of ["client", "server"]) {
-    runSync(process.execPath, [join(root, "scripts", "package.mjs")], { cwd: join(root, "packages", name) });
-  }
+  runSync(process.execPath, [join(root, "scripts", "build.mjs")], { cwd: root });
 }
 
 export interface ShippedServer extends BenchServer {

@@ -34,7 +34,8 @@ async function readMeter(): Promise<number> {
   const serverMs = (await ask("cpu")).cpuMs;
   const { user, system } = process.cpuUsage();
   const clientMs = (user + system) / 1000;
-  return { all: clientMs + serverMs + childrenMs, client: clientMs, server: serverMs, promises }[row.meter ?? "all"];
+  const all = clientMs + serverMs + childrenMs;
+  return { all, client: clientMs, server: serverMs, promises, elapsed: performance.now() }[row.meter ?? "all"];
 }
 
 async function costOf(work: Work): Promise<number> {
@@ -55,6 +56,7 @@ async function costsOf(size: number): Promise<Costs> {
   const { baseline, feature } = await row.prepare(
     {
       serviceUrl,
+      adminUrl,
       client: stack.use(new PulsarClient({ serviceUrl })),
       admin: new PulsarAdmin({ serviceUrl: adminUrl }),
       folder,

@@ -10,6 +10,7 @@ import {
   type Transaction,
 } from "@pulsewire/client";
 import { startTestCluster } from "@pulsewire/server/testing";
+import { QUEUE_ROWS } from "./queue-rows.ts";
 import { requestsByHand, requestsWithNest } from "./requests.ts";
 import { each, type Order, orderOf, type Row, type Scene, type Work } from "./scene.ts";
 
@@ -374,4 +375,5 @@ export const ROWS: readonly Row[] = [
       };
     },
   },
+  ...QUEUE_ROWS,
 ];

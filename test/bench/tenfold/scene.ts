@@ -4,6 +4,7 @@ import type { PulsarAdmin } from "@pulsewire/client/admin";
 /** A new cluster for one size of a row. It runs in another process. */
 export interface Scene {
   readonly serviceUrl: string;
+  readonly adminUrl: string;
   readonly client: PulsarClient;
   readonly admin: PulsarAdmin;
   /** A folder in which modules can import the client. */
@@ -22,8 +23,8 @@ export interface Row {
   readonly what: string;
   /** The small input. The large one is ten times as large. */
   readonly size: number;
-  /** The CPU time of one process, or the number of the client's promises. Default: the CPU time of all processes. */
-  readonly meter?: "client" | "server" | "promises";
+  /** The CPU time of one process, the number of the client's promises, or the elapsed time. Default: the CPU time of all processes. */
+  readonly meter?: "client" | "server" | "promises" | "elapsed";
   /** Whether the row warms up on the large input, because the small one ends before V8 has optimized the code. */
   readonly needsOptimizedCode?: true;
   /** The limit of the cost of the large input, as a multiple of the baseline's. Default: the ratio has no limit. */
