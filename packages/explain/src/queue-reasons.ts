@@ -30,7 +30,7 @@ export async function queueFinding(
   };
   if (![waiting, delayed, retrying].includes(topic) || !(await isQueue(queue, signs))) return undefined;
   const isPaused = await askForPause?.(queue);
-  if (isPaused) return paused(stats);
+  if (isPaused) return paused(stats, reason === "Delivering");
   if (reason !== "NoPermits" && reason !== "Unacknowledged") return undefined;
   const consumers = (await Promise.all([waiting, delayed, retrying].map(workersOn))).flatMap(
     (one) => one?.consumers ?? [],
@@ -50,10 +50,9 @@ export async function queueFinding(
     return {
       reason: "AllSlotsBusy",
       summary:
-        running === 1
-          ? "The only slot of the workers is busy."
-          : `All ${counted(running, "slot")} of the workers are busy.`,
-      remedy: `If jobs wait for too long, raise the concurrency or start more workers.${mayBePaused}`,
+        `The workers run ${counted(running, "job")}, and ask for no more. ` +
+        "So all their slots are busy, unless a worker has paused itself or waits for the end of an outage.",
+      remedy: `A worker's health() names a pause or an outage. Without one, raise the concurrency or start more workers if jobs wait for too long.${mayBePaused}`,
       evidence,
     };
   }
@@ -69,10 +68,12 @@ export async function queueFinding(
   };
 }
 
-function paused({ msgBacklog }: SubscriptionStatistics): Finding {
+function paused({ msgBacklog }: SubscriptionStatistics, isDelivering: boolean): Finding {
   return {
     reason: "Paused",
-    summary: "The queue is paused, so its workers start no jobs.",
+    summary: isDelivering
+      ? "The queue is paused, but jobs are still delivered. Workers of Pulsewire 0.7.0 and of other clients ignore a pause."
+      : "The queue is paused, so its workers start no jobs.",
     remedy: "End the pause with the command pulsewire queues resume, or with the method resume of a QueueAdmin.",
     evidence: { msgBacklog },
   };

@@ -24,9 +24,12 @@ describe("explain", () => {
     expect(await explain()).toMatchObject({ reason: "Delivering", summary: expect.stringContaining("run 2 jobs") });
     await send(["long c", "w0", "w1"]);
     await soon(() => expect(calls).toHaveLength(3));
-    expect(await explain()).toMatchObject({ reason: "AllSlotsBusy", summary: "All 3 slots of the workers are busy." });
+    expect(await explain()).toMatchObject({
+      reason: "AllSlotsBusy",
+      summary: expect.stringMatching(/run 3 jobs.*slots are busy, unless.*outage/),
+    });
     const [, details] = await cli("topics", "reports");
-    expect(details).toMatch(/All 3 slots.*`pulsewire queues reports --url/s);
+    expect(details).toMatch(/run 3 jobs.*`pulsewire queues reports --url/s);
     expect(details).not.toMatch(/hangs|dead-letters/);
     await queue.pause();
     for (const topic of ["reports", "reports-workers-DELAYED"])
@@ -192,4 +195,41 @@ it("brings back no deleted topic of a queue that it watches", async () => {
   await t.time.advance(10_000);
   expect(await watch.look()).toMatchObject({ isPaused: undefined, isMarked: true });
   expect(await t.admin.topics.list("public/default")).not.toContain(queue.topics.records);
+});
+
+it("pauses a queue whose other topics are unusable, and shows none of its numbers as 0", async () => {
+  const { t, cli, queues, queue } = await startQueues({ topics: [reports] });
+  await t.admin.topics.delete("reports-workers-RETRY");
+  await t.admin.topics.createPartitioned("reports-workers-RETRY", 2);
+  expect(await queues("pause", "reports")).toEqual([0, expect.stringContaining("Paused.")]);
+  expect(await queue.isPaused()).toBe(true);
+  expect(await queues()).toEqual([1, expect.stringMatching(/reports( +\?){8}\n.*without partitions/s)]);
+  expect((await cli("topics"))[1]).toMatch(/default\/reports( +\?){6}\n.*without partitions/s);
+  expect((await cli("topics", "delete", "reports"))[1]).toContain("whose other jobs stay");
+});
+
+it("does not take the age of a job for 0 if it waits behind two that are not due", async () => {
+  const { send, queue } = await startQueues();
+  await send(["a", "b"], { deliverAfterMs: 50_000 });
+  expect(await queue.status()).toMatchObject({ waiting: 2, oldestWaitingMs: 0 });
+  await send(["due"]);
+  expect(await queue.status()).toMatchObject({ waiting: 3, oldestWaitingMs: undefined });
+});
+
+it("says before a change that Pulsar may not store all its gaps", async () => {
+  const big = defineQueue("big", { schema: jsonSchema() });
+  const { t } = await startQueues({ topics: [big] });
+  for (let from = 0; from < 12_000; from += 500) {
+    await Promise.all(Array.from({ length: 500 }, (_, i) => t.client.send(big, { n: from + i })));
+  }
+  const planOf = (isWanted) =>
+    planRemoval(accessOf(t, big), "waiting", { matches: ({ content }) => isWanted(content.value.n) });
+  const warns = async (isWanted) => (await planOf(isWanted)).effect.includes("managedLedgerMaxUnackedRangesToPersist");
+  expect([await warns((n) => n % 10 > 0), await warns((n) => n % 20 > 0), await warns((n) => n % 2 > 0)]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+  await (await planOf((n) => n % 10 > 4)).carryOut();
+  expect([await warns((n) => n % 10 > 0), await warns((n) => n % 10 === 1)]).toEqual([true, false]);
 });

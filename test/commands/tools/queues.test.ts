@@ -178,6 +178,7 @@ describe("changing", () => {
     for (const [args, cause] of [
       [["remove", "reports", "delayed"], "Select jobs with --id, --filter or --count"],
       [["remove", "reports", "--filter", "value.n > 0"], "need the state"],
+      [["remove", "reports", "delayed", "--filter", "value.n = 1", "--filter", "value.n >= 0"], "only one filter"],
       [["remove", "reports", "delayed", "--filter", " "], "--filter is empty"],
       [["remove", "reports", "delayed", "--filter", "value.nmae != d0"], "nothing was changed"],
       [["remove", "reports", "--id", ids.waiting[0], "--id", other], `has the id ${other}.`],

@@ -42,7 +42,9 @@ async function useEachAction(fleet, flags) {
     isMarked: true,
     connectedWorkers: workers,
   });
-  expect(await run("explain", name, "workers")).toMatchObject({ summary: "All 6 slots of the workers are busy." });
+  expect(await run("explain", name, "workers")).toMatchObject({
+    summary: expect.stringContaining("run 6 jobs, and ask for no more"),
+  });
   expect((await act("jobs", "delayed")).map(({ jobId }) => jobId).sort()).toEqual(
     delayed.map((job) => fleet.idOf(job)).sort(),
   );

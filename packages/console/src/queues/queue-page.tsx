@@ -45,6 +45,8 @@ function Queue({ queue }: { queue: TopicRef }): ReactNode {
   useTitle(queue.localName);
   const answer = useQueue(queue);
   const isQueue = useOpenedQueue(queue, answer.data !== undefined).data !== false;
+  // One failed refresh must not discard what the user has typed.
+  const keepsForm = useViewState("form")[0] !== "" && answer.data !== undefined;
   const look = isQueue && answer.error === null ? answer.data : undefined;
   return (
     <>
@@ -58,7 +60,11 @@ function Queue({ queue }: { queue: TopicRef }): ReactNode {
         {isQueue && answer.data && <Buttons queue={queue} look={answer.data} />}
       </header>
       {isQueue ? (
-        <Loaded answer={answer} what={`The queue ${queue.localName}`} remedy={ALL_QUEUES}>
+        <Loaded
+          answer={keepsForm ? { ...answer, error: null } : answer}
+          what={`The queue ${queue.localName}`}
+          remedy={ALL_QUEUES}
+        >
           {(state) => <Content queue={queue} look={state} />}
         </Loaded>
       ) : (

@@ -8,8 +8,9 @@ import { queuePath, ViewLink } from "../views/view-state.tsx";
 import { Troubles } from "./troubles.tsx";
 
 /** Returns the estimated age of the oldest waiting job, such as `≈ 3 min 20 s`. */
-export function oldestText({ oldestWaitingMs: ms }: QueueStatus): string {
-  return ms === undefined ? "–" : `≈ ${formatDuration(Math.round(ms / 1000) * 1000)}`;
+export function oldestText({ oldestWaitingMs: ms, waiting }: QueueStatus): string {
+  if (waiting === 0) return "–";
+  return ms === undefined ? "unknown" : `≈ ${formatDuration(Math.round(ms / 1000) * 1000)}`;
 }
 
 function countColumn(title: string, count: (status: QueueStatus) => number, isExtra = true): Column<ListedQueue> {

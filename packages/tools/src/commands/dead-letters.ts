@@ -3,7 +3,7 @@ import { CliParser } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import type { DeadLetterOptions } from "../dead-letters/selection.ts";
 import { loadClient } from "../load-client.ts";
-import { collected } from "../repeated-option.ts";
+import { collected, oneFilter } from "../repeated-option.ts";
 import { withTargetOptions } from "../target/target-options.ts";
 
 const DESCRIPTION = `Lists the messages that the consumers of a subscription have given up on, and sends them back.
@@ -38,7 +38,7 @@ function parser(): Command {
     .description(DESCRIPTION)
     .argument("<topic>", "the topic that the messages were sent to, such as orders")
     .argument("<subscription>", "the subscription whose consumers have failed")
-    .option("--filter <filter>", "only letters that match, such as 'value.amount > 10'")
+    .option("--filter <filter>", "only letters that match, such as 'value.amount > 10'", oneFilter)
     .option("--id <id>", "only the letter with this id from the list; can be repeated", collected)
     .option("--count <number>", "only the oldest letters (default: all, but a table shows 100)", countOf)
     .option("--json", "print one JSON object for each letter, or for the result of a change")

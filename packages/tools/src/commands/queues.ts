@@ -3,7 +3,7 @@ import { CliParser, examples } from "../cli-parser.ts";
 import type { CliCommand } from "../command.ts";
 import { loadClient } from "../load-client.ts";
 import type { QueuesOptions } from "../queues/queues-options.ts";
-import { collected } from "../repeated-option.ts";
+import { collected, oneFilter } from "../repeated-option.ts";
 import { withTargetOptions } from "../target/target-options.ts";
 import { countOf } from "./dead-letters.ts";
 
@@ -80,7 +80,7 @@ function parser(): Command {
   clear.addArgument(stateArgument("<state>"));
   for (const command of [jobs, retry, remove]) {
     command
-      .option("--filter <filter>", "only jobs that match, such as 'value.amount > 10'")
+      .option("--filter <filter>", "only jobs that match, such as 'value.amount > 10'", oneFilter)
       .option("--id <id>", "only the job with this id; can be repeated", collected)
       .option(
         "--count <number>",

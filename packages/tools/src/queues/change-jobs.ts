@@ -63,10 +63,11 @@ export async function clear(run: QueueRun): Promise<number> {
 /** Pauses a queue, or ends its pause. Returns the exit code. */
 export async function changePause(run: QueueRun, isPaused: boolean): Promise<number> {
   const { queue, options } = run;
-  const doubt = isPaused ? pauseDoubtOf(await surveyOf(queue)) : void (await queue.requireQueue());
   await storePause(queue, isPaused);
   const text = `${isPaused ? "Paused" : "Resumed"}. ${pauseEffect(queue, isPaused)}`;
   console.log(options.json ? formatJson({ queue: queue.topic.name, isPaused }, 0) : printable(text));
+  // The pause must not depend on the queue's other topics.
+  const doubt = isPaused ? await surveyOf(queue).then(pauseDoubtOf, () => undefined) : undefined;
   if (doubt !== undefined) note(doubt);
   if (isPaused && !options.json) note(`${commandFor(run, "resume")} ends the pause.`);
   return 0;

@@ -6,14 +6,12 @@ import {
   QueueWatch,
   type QueueWorker,
   ruleText,
-  UNMARKED,
 } from "@pulsewire/workbench/queues/queue";
 import { causeTable } from "../dead-letters/list-letters.ts";
 import { formatJson } from "../terminal/json.ts";
 import { Progress } from "../terminal/progress.ts";
-import { shownTopic } from "../terminal/shown-topic.ts";
 import { type Column, formatTable } from "../terminal/table.ts";
-import { jsonOf, queueTable } from "./queue-list.ts";
+import { jsonOf, notesOn, queueTable } from "./queue-list.ts";
 import { commandFor, note, type QueueRun, timeText } from "./queue-run.ts";
 
 /** The number of failed jobs whose errors are counted, and the number of causes that are shown. */
@@ -66,7 +64,7 @@ export async function showQueue(run: QueueRun): Promise<number> {
       `These are the most frequent errors${among}. ${commandFor(run, "jobs", "failed", { group: true })} counts all.`,
     );
   }
-  if (!look.isMarked) note(`${shownTopic(row.queue)} ${UNMARKED}`);
+  for (const text of notesOn(run.cluster, row)) note(text);
   const doubt = look.isPaused ? pauseDoubtOf(look) : undefined;
   if (doubt !== undefined) note(doubt);
   if (options.json) return 0;

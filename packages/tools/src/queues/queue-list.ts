@@ -85,12 +85,22 @@ export async function listQueues(
   else if (rows.length > 0) console.log(queueTable(rows));
   for (const row of rows) {
     if ("error" in row) notes.push(`The figures of ${shownTopic(row.queue)} are missing. ${row.error}`);
-    else if (!row.look.isMarked) notes.push(`${shownTopic(row.queue)} ${UNMARKED}`);
+    else notes.push(...notesOn(cluster, row));
   }
   const apply = printedCommand(cluster.target, "apply", ["MODULE"]);
   if (rows.length === 0) notes.push(`There are no queues. \`${apply}\` creates those that a module defines.`);
   for (const text of notes) note(text);
-  return 0;
+  return rows.length > 0 && rows.every((row) => "error" in row) ? 1 : 0;
+}
+
+/** Returns a sentence for each thing that a queue lacks. */
+export function notesOn(cluster: OpenCluster, { queue, look }: Extract<QueueRow, { look: QueueLook }>): string[] {
+  const { isMarked, recordsError } = look;
+  const why = recordsError && (cluster.explain(recordsError) ?? recordsError.message);
+  return [
+    ...(isMarked ? [] : [`${shownTopic(queue)} ${UNMARKED}`]),
+    ...(why ? [`The pause and the schedules of ${shownTopic(queue)} are unknown. ${why}`] : []),
+  ];
 }
 
 async function readRows(

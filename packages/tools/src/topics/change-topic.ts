@@ -10,15 +10,18 @@ import {
   type TopicContents,
 } from "@pulsewire/workbench/topics/contents";
 import { type DeletionLoss, deletionLoss } from "@pulsewire/workbench/topics/loss";
+import { queueOf } from "@pulsewire/workbench/topics/queues";
 import { mistakeInTopicName } from "@pulsewire/workbench/topics/rules";
 import { partitionIndex, wholeName } from "@pulsewire/workbench/topics/topic-name";
 import { UsageError } from "@pulsewire/workbench/usage-error";
 import { printable } from "../printable.ts";
 import { findTopic, missingNamespace, topicNamed } from "../target/find-topic.ts";
 import type { OpenCluster } from "../target/open-cluster.ts";
+import { printedCommand } from "../target/printed-command.ts";
 import { shortReason } from "../target/remedies.ts";
 import { confirm } from "../terminal/confirm.ts";
 import { formatJson } from "../terminal/json.ts";
+import { shownTopic } from "../terminal/shown-topic.ts";
 import { consumersOf } from "./topic-details.ts";
 import type { TopicsOptions } from "./topics-options.ts";
 
@@ -61,7 +64,10 @@ export async function deleteTopic(cluster: OpenCluster, name: string, options: T
   const isUsed = clients !== "";
   if (isUsed && !options.force) throw new UsageError(`${topic} has ${clients}. Stop its clients, or add --force`);
   const lost = [...(partitions === 0 ? [] : [counted(partitions, "partition")]), losses];
-  const effect = `This deletes ${topic} at ${target.adminUrl?.value}: ${lost.join(", ")}, and its schemas and policies.`;
+  const inQueue = options.yes ? undefined : await queueOf(admin, ref).catch(() => undefined);
+  const showing = inQueue && printedCommand(target, "queues", [shownTopic(inQueue.queue.name)]);
+  const rest = showing ? ` It is one of five topics of a queue, whose other jobs stay. \`${showing}\` shows them.` : "";
+  const effect = `This deletes ${topic} at ${target.adminUrl?.value}: ${lost.join(", ")}, and its schemas and policies.${rest}`;
   await confirm(isUsed ? `${effect} It disconnects ${clients}, which can create the topic again.` : effect, options);
   const request = { force: options.force === true, timeoutMs: CHANGE_MS };
   await (partitions === 0 ? admin.topics.delete(topic, request) : admin.topics.deletePartitioned(topic, request));

@@ -1,3 +1,4 @@
+import { PulsarError } from "@pulsewire/client";
 import { AdminError } from "@pulsewire/client/admin";
 import type { Clock } from "@pulsewire/runtime";
 import { counted } from "@pulsewire/runtime/units";
@@ -51,10 +52,12 @@ export async function readList(
       if (contents === undefined) return [];
       const summary = await summaryOf(cluster, contents, meter);
       if (queues.get(name)?.part !== "waiting") return [summary];
-      const queue = await jobsIn(cluster, topic, clock);
-      const sizeBytes = withSystem || queue === undefined ? summary.sizeBytes : queue.sizeBytes;
-      return [{ ...summary, sizeBytes, ...(queue && { queue: queue.status }) }];
+      const { status, sizeBytes } = await jobsIn(cluster, topic, clock);
+      return [{ ...summary, ...(!withSystem && { sizeBytes }), queue: status }];
     } catch (error) {
+      // A queue can lack its subscription, or have partitions.
+      if (queues.has(name) && error instanceof PulsarError && !(error instanceof AdminError))
+        return [{ topic: name, error: cluster.explain(error) ?? error.message }];
       if (isUnaddressable(error)) return [{ topic: name, error: `no URL of the admin API can name ${name}` }];
       if (!(error instanceof AdminError)) throw error;
       return [{ topic: name, error: shortReason(error.reason) }];

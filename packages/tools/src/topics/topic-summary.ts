@@ -1,10 +1,9 @@
-import { PulsarError } from "@pulsewire/client";
 import type { Clock } from "@pulsewire/runtime";
 import { ifAllowed } from "@pulsewire/workbench/admin/requests";
 import type { Cluster } from "@pulsewire/workbench/cluster";
 import { countOpenLetters } from "@pulsewire/workbench/letters/open-letters";
 import { openQueue, type QueueStatus, surveyOf } from "@pulsewire/workbench/queues/queue";
-import { clientsOf, subscriptionsOf, type TopicContents } from "@pulsewire/workbench/topics/contents";
+import { clientsOf, subscriptionsOf, sumOf, type TopicContents } from "@pulsewire/workbench/topics/contents";
 import { isLetterTopic, parseTopic, type TopicRef } from "@pulsewire/workbench/topics/topic-name";
 import type { RateMeter } from "./rate-meter.ts";
 
@@ -28,27 +27,16 @@ export interface TopicSummary {
   readonly queue?: QueueStatus;
 }
 
-/** Resolves with the jobs of a queue and the size of its topics, or with `undefined` if the queue is incomplete or refused. */
+/** Resolves with the jobs of a queue and the size of its topics. */
 export async function jobsIn(
   cluster: Cluster,
   topic: TopicRef,
   clock: Clock,
-): Promise<{ status: QueueStatus; sizeBytes: number } | undefined> {
+): Promise<{ status: QueueStatus; sizeBytes: number }> {
   const queue = openQueue(cluster, topic, clock);
-  try {
-    const { status } = await surveyOf(queue);
-    const all = await Promise.all(Object.values(queue.topics).map((name) => queue.statsOf(name)));
-    return {
-      status,
-      sizeBytes: sum(
-        all.filter((stats) => stats !== undefined),
-        "storageSize",
-      ),
-    };
-  } catch (error) {
-    if (!(error instanceof PulsarError) || error.retryable) throw error;
-    return undefined;
-  }
+  const { status } = await surveyOf(queue);
+  const all = await Promise.all(Object.values(queue.topics).map((name) => queue.statsOf(name)));
+  return { status, sizeBytes: sumOf(all, (stats) => stats?.storageSize ?? 0) };
 }
 
 export async function summaryOf(cluster: Cluster, contents: TopicContents, meter: RateMeter): Promise<TopicSummary> {

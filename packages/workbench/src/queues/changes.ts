@@ -13,6 +13,8 @@ import {
 } from "@pulsewire/client/queues";
 import { counted } from "@pulsewire/runtime/units";
 import { each } from "../admin/requests.ts";
+import { sumOf } from "../topics/contents.ts";
+import { parseRanges } from "../topics/positions.ts";
 import { shortName } from "../topics/topic-name.ts";
 import { type JobState, jobsOf, jobWithId, type Reading, type SeenJob, selectedIn } from "./jobs.ts";
 
@@ -39,19 +41,27 @@ export interface Plan {
 
 type Selecting = Omit<Reading, "stretches">;
 
-const RUNNING = "A job that is running goes on, and returns for its next attempt if it fails.";
+const RUNNING =
+  "That can include running jobs. A job that is running goes on, and returns for its next attempt if it fails.";
+
+/** With its default settings, Pulsar keeps this number of acknowledgements behind an open entry, if they have many gaps. */
+const KEPT = { entriesMax: 10_000, gapsMax: 1000 };
+
+const SCATTERED: string =
+  " With its default managedLedgerMaxUnackedRangesToPersist, Apache Pulsar stores only 10,000 such changes between jobs that stay." +
+  " If the broker restarts or moves the queue before those jobs are gone, some of the changed jobs are back in their old state.";
 
 /** Plans fresh attempts for the selected failed jobs. Reads all failed jobs. */
 export async function planRetry(queue: QueueAccess, selecting: Selecting = {}): Promise<Plan> {
   const { status } = await surveyOf(queue);
   const canCopy = ({ content }: SeenJob): boolean => content.kind !== "encrypted";
-  const { jobs, others: sealed, choice } = await countJobs(queue, "failed", selecting, canCopy);
+  const { jobs, others: sealed, choice, doubt } = await countJobs(queue, "failed", selecting, canCopy);
   const idle = status.workers === 0 ? " No worker is connected, so the jobs will wait." : "";
   return {
     jobs,
     isBound: false,
     sealed,
-    effect: `This gives ${counted(jobs, "failed job")} of ${nameOf(queue)} fresh attempts.${idle}`,
+    effect: `This gives ${counted(jobs, "failed job")} of ${nameOf(queue)} fresh attempts.${idle}${doubt}`,
     carryOut: ({ correction, ...following } = {}) =>
       counting(following, (more) => new FailedJobs(queue).retry({ ...choice, ...more }, correction)),
   };
@@ -60,12 +70,12 @@ export async function planRetry(queue: QueueAccess, selecting: Selecting = {}): 
 /** Plans to remove the selected jobs of a state. Reads all its jobs, unless the selection has a `count`. */
 export async function planRemoval(queue: QueueAccess, state: JobState, selecting: Selecting): Promise<Plan> {
   await queue.requireQueue();
-  const { jobs, choice } = await countJobs(queue, state, selecting, () => true);
+  const { jobs, choice, doubt } = await countJobs(queue, state, selecting, () => true);
   return {
     jobs,
     isBound: false,
     sealed: 0,
-    effect: lossOf(queue, counted(jobs, `${state} job`), [state]),
+    effect: lossOf(queue, counted(jobs, `${state} job`), [state]) + doubt,
     carryOut: (following = {}) =>
       counting(following, (more) => removeJobs(queue, new FailedJobs(queue), state, { ...choice, ...more })),
   };
@@ -135,15 +145,30 @@ async function countJobs(
   state: JobState,
   selecting: Selecting,
   accepts: (job: SeenJob) => boolean,
-): Promise<{ jobs: number; others: number; choice: JobChoice }> {
+): Promise<{ jobs: number; others: number; choice: JobChoice; doubt: string }> {
   const stretches = await queue.stretchesOf(state);
   let jobs = 0;
   let others = 0;
   let last: SeenJob | undefined;
-  for await (const job of jobsOf(queue, state, { ...selecting, stretches })) {
+  // The acknowledgements that the cursor will have behind an open entry. Positions in two ledgers give a lower bound.
+  const ranges = parseRanges(stretches[0]?.cursor.individuallyDeletedMessages ?? "");
+  let gaps = ranges.length;
+  let behindGap = sumOf(
+    ranges,
+    ({ after, upTo }) => upTo.entryId - (after.ledgerId === upTo.ledgerId ? after.entryId : -1),
+  );
+  let unselected = 0;
+  const onRead = (): void => {
+    unselected++;
+    selecting.onRead?.();
+  };
+  for await (const job of jobsOf(queue, state, { ...selecting, stretches, onRead })) {
     if (accepts(job)) jobs++;
     else others++;
     last = job;
+    if (unselected > 1) gaps++;
+    if (gaps > 0) behindGap++;
+    unselected = 0;
   }
   const end = last?.messageId;
   const choice: JobChoice = {
@@ -152,7 +177,7 @@ async function countJobs(
       !(stored.ledgerId === end?.ledgerId && stored.entryId === end.entryId && stored.batchIndex > end.batchIndex) &&
       selectedIn(stored, state, selecting).some(accepts),
   };
-  return { jobs, others, choice };
+  return { jobs, others, choice, doubt: behindGap > KEPT.entriesMax && gaps > KEPT.gapsMax ? SCATTERED : "" };
 }
 
 /** Runs a change, and resolves with the number of its jobs. */

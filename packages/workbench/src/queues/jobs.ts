@@ -119,6 +119,8 @@ export interface JobList {
   /** The causes of failed jobs, the most frequent first. */
   readonly causes: readonly CauseGroup[];
   readonly stretches: readonly Stretch[];
+  /** The number of messages that were read, selected or not. */
+  readonly read: number;
 }
 
 /** Total size in bytes of the jobs that a list keeps. */
@@ -143,7 +145,12 @@ export async function listJobs(queue: QueueAccess, state: JobState, listing: Lis
   let total = 0;
   let bytes = 0;
   let isWhole = true;
-  for await (const job of jobsOf(queue, state, { ...listing, stretches })) {
+  let read = 0;
+  const onRead = (): void => {
+    read++;
+    listing.onRead?.();
+  };
+  for await (const job of jobsOf(queue, state, { ...listing, stretches, onRead })) {
     isWhole = total < countedMax;
     if (!isWhole) break;
     total++;
@@ -151,5 +158,5 @@ export async function listJobs(queue: QueueAccess, state: JobState, listing: Lis
     if (oldest.length < keptMax && bytes < KEPT_BYTES_MAX) oldest.push(job);
     bytes += job.data.length;
   }
-  return { oldest, total, isWhole, causes: causes.groups(), stretches };
+  return { oldest, total, isWhole, causes: causes.groups(), stretches, read };
 }

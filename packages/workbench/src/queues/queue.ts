@@ -6,13 +6,13 @@ import {
   type QueueCluster,
   type QueueSchedule,
   type QueueStatus,
+  type QueueSurvey,
   type QueueWorker,
   RecordsView,
   surveyOf,
 } from "@pulsewire/client/queues";
 import { queueTopics } from "@pulsewire/protocol/queues";
 import { counted, formatDuration } from "@pulsewire/runtime/units";
-import { isDenied } from "../admin/requests.ts";
 import type { Cluster } from "../cluster.ts";
 import { accessTo } from "../letters/letter-access.ts";
 import type { TopicRef } from "../topics/topic-name.ts";
@@ -41,8 +41,10 @@ export function failedJobsOf(admin: PulsarAdmin, { name }: TopicRef): Promise<nu
 /** A queue at one moment. */
 export interface QueueLook {
   readonly status: QueueStatus;
-  /** `undefined` if the records of the workers are missing, or if the role may not read them. */
+  /** `undefined` if the records of the workers cannot be read. */
   readonly isPaused: boolean | undefined;
+  /** Why they cannot be read. */
+  readonly recordsError?: Error;
   /** Whether the queue has the mark of `pulsewire apply`. */
   readonly isMarked: boolean;
   readonly workers: readonly QueueWorker[];
@@ -64,11 +66,13 @@ export class QueueWatch implements AsyncDisposable {
 
   /** Rejects with the code `TopicNotFound` or `SubscriptionNotFound` if the queue is missing. */
   async look(): Promise<QueueLook> {
-    const reading = this.#records.read().catch((error: { code?: string }) => {
-      if (!isDenied(error) && error.code !== "TopicNotFound") throw error;
+    const unknown = (recordsError: Error): Omit<QueueLook, keyof QueueSurvey> => ({
+      isPaused: undefined,
+      schedules: [],
+      recordsError,
     });
-    const [survey, records] = await Promise.all([surveyOf(this.#queue), reading]);
-    return { ...survey, isPaused: records?.isPaused, schedules: records?.schedules ?? [] };
+    const [survey, records] = await Promise.all([surveyOf(this.#queue), this.#records.read().catch(unknown)]);
+    return { ...survey, ...records };
   }
 
   /** A later `look` opens the reader again. */

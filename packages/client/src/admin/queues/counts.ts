@@ -54,7 +54,7 @@ export async function surveyOf(queue: QueueAccess): Promise<QueueSurvey> {
     delayed: unheldIn(delayed),
     retrying: unheldIn(retrying),
     failed,
-    oldestWaitingMs: waiting === 0 ? undefined : await oldestWaitingMs(queue, heldIn(own)),
+    oldestWaitingMs: waiting === 0 ? undefined : await oldestWaitingMs(queue, heldIn(own), waiting),
     workers: workers.length,
   };
   return { status, workers, isMarked: hasQueueMark(own) };
@@ -102,7 +102,7 @@ function unheldIn(subscription: SubscriptionStats | undefined): number {
 }
 
 /** Assumes that workers hold the oldest jobs. If the next job is not due, takes the first that the broker has not read. */
-async function oldestWaitingMs(queue: QueueAccess, held: number): Promise<number | undefined> {
+async function oldestWaitingMs(queue: QueueAccess, held: number, waiting: number): Promise<number | undefined> {
   const { admin, clock, topic } = queue;
   const ageOf = ({ publishTime, deliverAt = 0 }: StoredMessage): number =>
     clock.now() - Math.max(publishTime, deliverAt);
@@ -111,7 +111,9 @@ async function oldestWaitingMs(queue: QueueAccess, held: number): Promise<number
   if (next === undefined) return undefined;
   if (next.deliverAt === undefined || ageOf(next) >= 0) return Math.max(0, ageOf(next));
   const unread = await firstUnread(queue, next);
-  return unread === undefined ? 0 : Math.max(0, ageOf(unread));
+  if (unread === undefined) return 0;
+  // A due job can wait behind two that are not due.
+  return ageOf(unread) < 0 && waiting > 2 ? undefined : Math.max(0, ageOf(unread));
 }
 
 async function firstUnread({ admin, topic }: QueueAccess, after: StoredMessage): Promise<StoredMessage | undefined> {

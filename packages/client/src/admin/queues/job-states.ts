@@ -36,7 +36,7 @@ export interface QueueStatus {
   readonly retrying: number;
   /** Dead letters that are neither retried nor removed. */
   readonly failed: number;
-  /** An estimate of how long the oldest waiting job has been due, in ms. `undefined` if none waits, or if it is unreadable. */
+  /** An estimate of how long the oldest waiting job has been due, in ms. `undefined` if none waits, or if it is unknown. */
   readonly oldestWaitingMs: number | undefined;
   /** The number of connected workers, including paused ones. */
   readonly workers: number;

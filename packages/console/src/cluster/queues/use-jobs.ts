@@ -17,6 +17,8 @@ import { queueIn } from "./queue-access.ts";
 /** Number of jobs that a list shows, and of failed jobs whose causes it counts. */
 const KEPT_MAX = 200;
 const CAUSES_OF_MAX = 10_000;
+/** Number of jobs that an open list reads in a second, on average. */
+const READ_PER_SECOND = 200;
 
 /** A filter, and the text that it was made from. */
 export interface JobFilter {
@@ -32,8 +34,8 @@ export function useJobs(queue: TopicRef, state: JobState, chosen?: JobFilter): A
     ["jobs", queue.name, state, chosen?.text],
     (cluster, signal, before) =>
       listJobs(queueIn(cluster, queue), state, { keptMax: KEPT_MAX, countedMax, matches, signal, before }),
-    // A filter can make it read all jobs.
-    { everyMs: chosen === undefined ? 2000 : 5000, isPrivate: true },
+    // Each change makes it read the jobs again, which can be all of them for the causes or for a filter.
+    { everyMs: (list) => Math.max(2000, (1000 * (list?.read ?? 0)) / READ_PER_SECOND), isPrivate: true },
   );
 }
 
