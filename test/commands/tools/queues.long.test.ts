@@ -2,7 +2,8 @@ import { defineQueue, defineTopic, jsonSchema } from "@pulsewire/client";
 import { PulsarAdmin, QueueAdmin } from "@pulsewire/client/admin";
 import { planClear, planRemoval, planRetry } from "@pulsewire/workbench/queues/changes";
 import { listJobs } from "@pulsewire/workbench/queues/jobs";
-import { openQueue, QueueWatch } from "@pulsewire/workbench/queues/queue";
+import { openQueue, pauseOf, QueueWatch } from "@pulsewire/workbench/queues/queue";
+import { queuesAmong } from "@pulsewire/workbench/topics/queues";
 import { describe, expect, it, vi } from "vitest";
 import { encryptingWith } from "../../scenario/consuming/key-pairs.ts";
 import { HOUR, reports, soon, startQueues } from "./queues-fixture.ts";
@@ -232,4 +233,23 @@ it("says before a change that Pulsar may not store all its gaps", async () => {
   ]);
   await (await planOf((n) => n % 10 > 4)).carryOut();
   expect([await warns((n) => n % 10 > 0), await warns((n) => n % 10 === 1)]).toEqual([true, false]);
+});
+
+it("finds the queues beside a topic whose statistics fail", async () => {
+  const names = ["a", "a-workers-DLQ", "b", "b-workers-STARTS"].map((name) => `persistent://public/default/${name}`);
+  const admin = { topics: { stats: () => Promise.reject(Object.assign(new Error("broken"), { status: 500 })) } };
+  expect([...(await queuesAmong(admin, names)).keys()]).toEqual(names.slice(2));
+});
+
+it("does not wait for records that give no answer, to learn of a pause", async () => {
+  const { t, queue } = await startQueues({ clock: "virtual" });
+  await queue.pause();
+  const ask = () => pauseOf({ admin: t.admin, client: async () => t.client }, reports.name, t.client.runtime.clock);
+  expect(await ask()).toBe(true);
+  const held = t.cluster.faults.commands.hold("SUBSCRIBE");
+  const answers = [];
+  void ask().then((answer) => answers.push(answer));
+  await t.time.advance(3100, { timeoutMs: 0 });
+  expect(answers).toEqual([undefined]);
+  held.release();
 });

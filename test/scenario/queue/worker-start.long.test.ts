@@ -28,6 +28,15 @@ describe("the start of a worker", () => {
     expect(await t.admin.topics.list("public/default")).toEqual(before);
   });
 
+  it("opens no connection if an option is invalid", async () => {
+    const { t, jobs, pass } = await startQueue();
+    const changes = [];
+    const client = t.createClient({ onConnectionChange: (change) => changes.push(change) });
+    await expect(client.subscribe({ ...jobs, priorityLevel: -5 })).rejects.toThrow("priorityLevel");
+    await pass(100);
+    expect(changes).toEqual([]);
+  });
+
   it("asks again for records that were missing while it subscribed", async () => {
     const { t, work, pass, logs } = await startQueue();
     const held = t.cluster.faults.commands.hold("SUBSCRIBE", { topic: "jobs" });

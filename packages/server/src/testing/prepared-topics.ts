@@ -54,9 +54,9 @@ export class PreparedTopics {
   }
 
   /** Loads the topics that a policy can change before their first use. The others cost a test nothing until then. */
-  async loadExpiring({ admin }: RunningCluster, isVirtual: boolean): Promise<void> {
-    // A test can set such a policy later and move the clock, and Pulsar applies policies only to loaded topics.
-    const needsAll = isVirtual && !profileOf(admin.settings).sweepsUnloadedTopics;
+  async loadExpiring({ admin }: RunningCluster): Promise<void> {
+    // A test can set such a policy later, and Pulsar applies policies only to loaded topics.
+    const needsAll = !profileOf(admin.settings).sweepsUnloadedTopics;
     for (const name of needsAll ? this.#all : this.#expiring) await admin.topic(name, false);
   }
 }

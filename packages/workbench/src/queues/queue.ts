@@ -81,17 +81,22 @@ export class QueueWatch implements AsyncDisposable {
   }
 }
 
-/** Resolves with whether a queue is paused, or with `undefined` if the cluster does not tell. It opens a reader. */
+/** Time in ms after which a pause counts as unknown. */
+const PAUSE_MS = 3000;
+
+/** Resolves with whether a queue is paused, or with `undefined` if the cluster does not tell soon. It opens a reader. */
 export async function pauseOf(
   cluster: Cluster,
   name: string,
   clock: QueueCluster["clock"],
 ): Promise<boolean | undefined> {
-  await using records = new RecordsView(openQueue(cluster, { name }, clock));
-  return await records.read().then(
-    ({ isPaused }) => isPaused,
-    () => undefined,
-  );
+  const read = async (): Promise<boolean> => {
+    await using records = new RecordsView(openQueue(cluster, { name }, clock));
+    return (await records.read()).isPaused;
+  };
+  const late = Promise.withResolvers<undefined>();
+  const timer = clock.setTimer(PAUSE_MS, () => late.resolve(undefined));
+  return Promise.race([read().catch(() => undefined), late.promise]).finally(() => timer.cancel());
 }
 
 /** Time in ms for which a job must have waited until its queue counts as behind. */

@@ -20,21 +20,16 @@ export interface QueueTopic {
 
 /**
  * Resolves with the topics of a list that belong to queues, by their full names. It asks the cluster only for a topic that has
- * some of a queue's other topics beside it, but not the records.
- * @param isMarked Replaces that request, for a caller that has the statistics of all topics.
+ * some of a queue's other topics beside it, but not the records. If that request fails, the topic counts as no queue.
  */
-export async function queuesAmong(
-  admin: PulsarAdmin,
-  names: Iterable<string>,
-  isMarked?: (queue: string) => boolean,
-): Promise<Map<string, QueueTopic>> {
+export async function queuesAmong(admin: PulsarAdmin, names: Iterable<string>): Promise<Map<string, QueueTopic>> {
   const listed = new Set(names);
   const byQueue = Map.groupBy(listed, (name) => queueByName(name).queue);
   const found = await each(byQueue, async ([name, own]): Promise<[string, QueueTopic][]> => {
     const queue = listed.has(name) ? parseTopic(name) : undefined;
     const signs = {
       exists: (topic: string) => listed.has(topic),
-      isMarked: isMarked ?? (() => own.length > 1 && readMark(admin, name)),
+      isMarked: () => own.length > 1 && readMark(admin, name).catch(() => undefined),
     };
     if (!queue?.isPersistent || !(await isQueue(name, signs))) return [];
     return own.map((topic) => [topic, { queue, part: queueByName(topic).part }]);

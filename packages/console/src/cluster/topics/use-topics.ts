@@ -38,9 +38,8 @@ export type PlacedTopic = ListedTopic & { readonly inQueue?: QueueTopic | undefi
 async function placedTopicsOf(cluster: Cluster, namespace: string, signal: AbortSignal): Promise<PlacedTopic[]> {
   const topics = await topicsOf(cluster, namespace, signal);
   const names = topics.map(({ name }) => name);
-  // A topic whose statistics cannot be read must not hide the list.
-  const queues = await queuesAmong(cluster.admin, names).catch(() => undefined);
-  return topics.map((topic) => ({ ...topic, inQueue: queues?.get(topic.name) }));
+  const queues = await queuesAmong(cluster.admin, names);
+  return topics.map((topic) => ({ ...topic, inQueue: queues.get(topic.name) }));
 }
 
 /** Returns whether a list shows a topic only below its queue. A search that finds the topic but not the queue shows it alone. */
