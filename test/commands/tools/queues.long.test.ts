@@ -2,9 +2,9 @@ import { defineQueue, defineTopic, jsonSchema } from "@pulsewire/client";
 import { PulsarAdmin, QueueAdmin } from "@pulsewire/client/admin";
 import { planClear, planRemoval, planRetry } from "@pulsewire/workbench/queues/changes";
 import { listJobs } from "@pulsewire/workbench/queues/jobs";
-import { openQueue, pauseOf, QueueWatch } from "@pulsewire/workbench/queues/queue";
+import { openQueue, pauseOf, QueueWatch, troublesOf } from "@pulsewire/workbench/queues/queue";
 import { queuesAmong } from "@pulsewire/workbench/topics/queues";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { encryptingWith } from "../../scenario/consuming/key-pairs.ts";
 import { HOUR, reports, soon, startQueues } from "./queues-fixture.ts";
 
@@ -36,6 +36,25 @@ describe("explain", () => {
     for (const topic of ["reports", "reports-workers-DELAYED"])
       expect(await explain(topic)).toMatchObject({ reason: "Paused" });
     expect((await cli("topics", "reports"))[1]).toContain("The queue is paused");
+  });
+
+  it("counts a slot as busy whose job has come from the retry topic", async () => {
+    const { t, cli, send, work, queue } = await startQueues();
+    const first = await work();
+    await send(["hopeless"]);
+    await t.settle();
+    await first.close();
+    await queue.retry();
+    const calls = [];
+    const held = Promise.withResolvers();
+    onTestFinished(() => held.resolve());
+    void (await t.client.subscribe(reports)).run(({ value }) => calls.push(value.name) && held.promise);
+    await soon(() => expect(calls).toEqual(["hopeless"]));
+    await send(["w0", "w1"]);
+    expect(JSON.parse((await cli("explain", "reports", "workers", "--json"))[1])).toMatchObject({
+      reason: "AllSlotsBusy",
+      summary: expect.stringContaining("run 1 job,"),
+    });
   });
 
   it("names a worker that asks for no jobs, and leaves a subscription workers of a plain topic as it is", async () => {
@@ -93,6 +112,71 @@ it("removes a batch of another client only as a whole", async () => {
   ]);
   expect(await json(...remove("value.name > c"))).toEqual([{ removed: 3, left: 0 }]);
   expect(await names("waiting")).toEqual(["a", "b"]);
+});
+
+it.each([
+  [["--filter", "value.name < c or value.name > e"], "cde"],
+  [["--filter", "value.name > b"], "ab"],
+  [["--count", "7"], "h"],
+  [["--count", "8"], ""],
+])("removes with %j exactly the selected ones among batches of unequal sizes", async (selection, left) => {
+  const { t, json, names } = await startQueues();
+  const options = { topic: reports.name, schema: reports.schema, batchingMaxPublishDelayMs: 60_000 };
+  await using producer = await t.client.createProducer(options);
+  for (const batch of ["ab", "cde", "fg", "h"]) {
+    await Promise.all([...[...batch].map((name) => producer.send({ name })), producer.flush()]);
+  }
+  expect(await json("remove", "reports", "waiting", ...selection, "-y")).toEqual([
+    { removed: 8 - left.length, left: 0 },
+  ]);
+  expect(await names("waiting")).toEqual([...left]);
+});
+
+it("removes of the jobs with some ids only those that the filter and the count also select", async () => {
+  const { json, send, names } = await startQueues();
+  const ids = (await send(["a", "b", "c", "d", "e"])).map((id) => ["--id", id]);
+  const remove = (...args) => json("remove", "reports", "waiting", ...args.flat(), "-y");
+  expect(await remove(...ids.slice(0, 2), "--filter", "value.name > a")).toEqual([{ removed: 1, left: 0 }]);
+  expect(await remove(...ids.slice(2), "--count", "2")).toEqual([{ removed: 2, left: 0 }]);
+  expect(await names("waiting")).toEqual(["a", "e"]);
+});
+
+it("selects a job of several megabytes by its fields", async () => {
+  const { t, json, send, names } = await startQueues();
+  const padding = "x".repeat(2_000_000);
+  await send(["kept", "spam"]);
+  for (const name of ["kept", "spam"]) await t.client.send(reports, { name, padding });
+  expect(await json("remove", "reports", "waiting", "--filter", "value.name != kept", "-y")).toEqual([
+    { removed: 2, left: 0 },
+  ]);
+  expect(await names("waiting")).toEqual(["kept", "kept"]);
+});
+
+it("tells workers with the same name apart", async () => {
+  const { t, json } = await startQueues();
+  const { name: topic, schema } = reports;
+  for (const _ of [1, 2]) await t.client.subscribe({ ...reports, consumerName: "twin" });
+  await t.client.subscribe({ topic, schema, subscription: "workers", type: "Shared", consumerName: "twin" });
+  const { connectedWorkers } = await json("reports");
+  expect(connectedWorkers.map(({ readsDelayed }) => readsDelayed)).toEqual([true, true, false]);
+});
+
+it.each([
+  ["waiting", ["no workers"]],
+  ["delayed", ["no workers"]],
+  ["retrying", ["no workers"]],
+  ["failed", ["failing"]],
+])("names the trouble of a queue that has no worker and only a %s job", async (state, troubles) => {
+  const { t, send, work, queue } = await startQueues();
+  await using watch = new QueueWatch(accessOf(t));
+  expect(troublesOf(await watch.look())).toEqual([]);
+  await send([state === "failed" ? "hopeless" : "bad"], state === "delayed" ? HOUR : {});
+  if (state !== "waiting") {
+    await using _ = await work();
+    await soon(async () => expect(await queue.status()).toMatchObject({ [state]: 1, waiting: 0, running: 0 }));
+    expect(troublesOf(await watch.look())).not.toContain("no workers");
+  }
+  expect(troublesOf(await watch.look())).toEqual(troubles);
 });
 
 it("leaves an encrypted failed job, and retries the others", async () => {

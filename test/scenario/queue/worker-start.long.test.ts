@@ -48,6 +48,23 @@ describe("the start of a worker", () => {
     expect([(await starting).client.health().stalls ?? [], logs]).toEqual([[], []]);
   });
 
+  it("opens the records anew after their topic has returned, and then marks jobs and follows a pause", async () => {
+    const { t, work, send, pass, marks } = await startQueue();
+    const { client, calls } = await work({ concurrency: 2 });
+    await t.admin.topics.delete(MARKS, { force: true });
+    await pass(5000);
+    await send("a");
+    await pass(5000);
+    await t.admin.topics.create(MARKS);
+    await pass(130_000);
+    await send("long");
+    expect([client.health().stalls, (await marks()).length]).toEqual([undefined, 1]);
+    await t.client.send(MARKS, "1", { key: "paused" });
+    await pass();
+    await send("held");
+    expect(calls).toEqual(["a", "long"]);
+  });
+
   it("reads no records of finished jobs after a compaction", async () => {
     const { t, work, send, called, pass } = await startQueue({ mergeBy: (job) => job });
     await send(...names("job", 600));

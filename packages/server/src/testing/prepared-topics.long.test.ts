@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { defineQueue, defineSubscription, defineTopic, int32Schema, stringSchema } from "@pulsewire/client";
+import { defineQueue, defineSubscription, defineTopic, int32Schema, jsonSchema, stringSchema } from "@pulsewire/client";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { RunningCluster } from "../cluster/running-cluster.ts";
 import { platformRuntime } from "./platform.ts";
@@ -133,6 +133,16 @@ describe("the option topics", () => {
     vi.stubEnv("PULSEWIRE_PULSAR_VERSION", "5.0");
     await compare({ topics: [queue] });
     expect(seen.size).toBe(variants.length + 1);
+  });
+
+  it("keeps apart schemas that differ only in one letter", async () => {
+    for (const name of ["to", "cc"]) {
+      const definition = { type: "record", name: "Mail", fields: [{ name, type: "string" }] };
+      await using t = await startTestCluster({
+        topics: [defineQueue("alike", { schema: jsonSchema({ definition }) })],
+      });
+      expect(JSON.stringify(await t.admin.schemas.list("alike"))).toContain(`\\"${name}\\"`);
+    }
   });
 
   it("rejects each start whose topics cannot be created", async () => {

@@ -138,6 +138,14 @@ it("rejects a job above the broker's limit, and sends such a message to a topic 
   expect(await send("non-persistent://shop/eu/ticks", [huge])).toBe(1);
 });
 
+it("sends chunks to the dead letters of a queue, but to none of the topics that its workers read", async () => {
+  const { t, send } = await start({ settings: { maxMessageSize: 200_000 } });
+  const huge = "h".repeat(300_000);
+  for (const part of ["RETRY", "DELAYED"]) expect(await send(`shop/eu/jobs-workers-${part}`, [huge]), part).toBe(1);
+  expect(await send("shop/eu/jobs-workers-DLQ", [huge])).toBe(0);
+  expect((await t.messages("shop/eu/jobs-workers-DLQ")).map((message) => message.text())).toEqual([huge]);
+});
+
 it("sends no job in chunks from the console's form", async () => {
   const { t, stored } = await start({ settings: { maxMessageSize: 200_000 } });
   const texts = ["a", "h".repeat(300_000)];

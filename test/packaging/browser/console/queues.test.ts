@@ -1,7 +1,8 @@
 // The page Queues with many, broken and unusual queues, and with the keyboard. `queue-workers.test.ts` runs its actions.
-import { defineQueue, FinalError, PulsarClient } from "@pulsewire/client";
+import { defineQueue, FinalError, jsonSchema, PulsarClient } from "@pulsewire/client";
 import { PulsarAdmin, QueueAdmin } from "@pulsewire/client/admin";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
+import { z } from "zod";
 import { runCli } from "../../../../packages/server/src/cli/cli-fixture.ts";
 import { startWithControl } from "../../../../packages/server/src/start/start-cluster.ts";
 import { root } from "../../../support/bundle.ts";
@@ -182,6 +183,21 @@ it("sends no correction of a job that another operator has retried meanwhile", a
   await view.shows("retried or removed meanwhile, so nothing was sent");
   expect(await page.getByLabel("to", { exact: true }).inputValue()).toBe("too late");
   await view.counts({ Waiting: 0, Delayed: 0, Retrying: 1, Failed: 1 });
+});
+
+it("adds a job with the fields of the queue's latest schema", async () => {
+  const { client, admin, page, view } = await start({ mails });
+  const newer = defineQueue("mails", { schema: jsonSchema(z.object({ to: z.string(), cc: z.string().default("") })) });
+  await (await client.createProducer({ topic: newer.name, schema: newer.schema })).close();
+  expect(await admin.schemas.list("mails")).toHaveLength(2);
+  await view.open("queues/public/default/mails");
+  await view.button("Add a job…").click();
+  await page.getByLabel("to", { exact: true }).fill("ada");
+  await page.getByLabel("cc", { exact: true }).fill("bob");
+  await view.button("Add the job").click();
+  await view.shows("Added as");
+  const jobs = await Array.fromAsync(new QueueAdmin(newer, { client, admin }).jobs("waiting"));
+  expect(jobs.map(({ value }) => value)).toEqual([{ to: "ada", cc: "bob" }]);
 });
 
 it("shows the commands that do the same as its dialogs", async () => {
