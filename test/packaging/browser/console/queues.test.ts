@@ -187,12 +187,13 @@ it("sends no correction of a job that another operator has retried meanwhile", a
 
 it("adds a job with the fields of the queue's latest schema", async () => {
   const { client, admin, page, view } = await start({ mails });
-  const newer = defineQueue("mails", { schema: jsonSchema(z.object({ to: z.string(), cc: z.string().default("") })) });
+  const newer = defineQueue("mails", { schema: jsonSchema(z.object({ to: z.string(), cc: z.string().optional() })) });
   await (await client.createProducer({ topic: newer.name, schema: newer.schema })).close();
   expect(await admin.schemas.list("mails")).toHaveLength(2);
   await view.open("queues/public/default/mails");
   await view.button("Add a job…").click();
   await page.getByLabel("to", { exact: true }).fill("ada");
+  await page.getByLabel("Set cc").check();
   await page.getByLabel("cc", { exact: true }).fill("bob");
   await view.button("Add the job").click();
   await view.shows("Added as");
