@@ -96,11 +96,13 @@ describe("the option topics", () => {
   });
 
   it.each([-30, 400])("dates everything from the start of the test, also %i days from the first", async (days) => {
-    await (await startTestCluster({ ...VIRTUAL, topics: ALL })).close();
+    // The topic of the policies then has many ledgers, so one value has many times.
+    const settings = { managedLedgerMaxEntriesPerLedger: 1, managedLedgerMinLedgerRolloverTimeMinutes: 0 };
+    await (await startTestCluster({ ...VIRTUAL, settings, topics: ALL })).close();
     const platform = platformRuntime();
     const nowMs = platform.clock.now() + days * 24 * 60 * MINUTE_MS;
     const clock = { ...platform.clock, now: () => nowMs };
-    await using t = await startTestClusterOn({ ...platform, clock }, { network: "memory", topics: ALL });
+    await using t = await startTestClusterOn({ ...platform, clock }, { network: "memory", settings, topics: ALL });
     const times = [...(await t.cluster.snapshot()).content.metadata.tree.entries()].flatMap(([, { value, stat }]) => [
       stat.createdMs,
       stat.modifiedMs,
