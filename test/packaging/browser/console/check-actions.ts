@@ -240,7 +240,7 @@ async function checkManyLetters(scene: Scene): Promise<void> {
   const letters = await client.createProducer({ topic: "jobs-s-DLQ", batchingMaxMessages: 7, blockIfQueueFull: true });
   await Promise.all(numbers(0, 2500).map((data) => letters.send({ data, key: "k", properties })));
   await view.open("topic/messages?topic=jobs-s-DLQ&back=10000");
-  await view.shows("The list and its export have the newest 2,000 of 2,500 messages");
+  await view.shows("The list has the newest 2,000 of 2,500 messages");
   await view.open("topic/letters?topic=jobs-s-DLQ");
   await view.shows("2,500 dead letters", "counts more letters than it lists");
   await click(scene, "Return all 2,500…");

@@ -123,7 +123,7 @@ export function testBrowsing(open: () => Promise<Browsing>): void {
     await view.shows("--filter 'value.amount > 2'");
     await view.page.getByRole("button", { name: "Return 1 letter" }).click();
     expect((await late.receive()).key).toBe("customer-3");
-    await view.shows("0 of 2 dead letters");
+    await view.shows("Nothing matches the filter, which hides 2 dead letters");
   });
 
   it.runIf(runsAll)("skips all chunks of a message", async () => {

@@ -122,7 +122,7 @@ it("asks for a token, and says that a role may not see the faults", async () => 
   const { view, page, button } = await open(cluster);
   await view.shows("This cluster needs a token");
   await signIn(page, "guest");
-  await view.shows("The list of faults: you do not have the permission");
+  await view.shows("Only super users can start faults");
   await page.getByRole("button", { name: "Use another token" }).click();
   await signIn(page, "admin");
   await button("Add bookie").waitFor();
