@@ -377,7 +377,8 @@ it("claims no flow during an outage, and shows no old error during its repair", 
   const [owner] = await nodes("broker", "in-use");
   const ensemble = await nodes("bookie", "in-use");
   const spares = await nodes("bookie", "idle");
-  await toggleAll("bookie", "in-use", "idle");
+  // The spares die first, because one could otherwise join the ensemble between two clicks.
+  await toggleAll("bookie", "idle", "in-use");
   await click(/^Kill worker-1/);
   await click(/^Start worker-3/);
   await toggle(owner);
