@@ -56,10 +56,21 @@ export interface WorkerSeedOptions extends SeedOptions<WorkerPlan> {
   storage?: PlannedStorage;
 }
 
+/** The dead letter of a job stores a stack. Its paths, lines and callers would give a seed other bytes in each checkout. */
+function withPlainStacks(): Disposable {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (error, calls) => {
+    const frames = calls.filter((call) => !call.isAsync()).map((call) => call.getFunctionName() ?? "<anonymous>");
+    return [String(error), ...frames].join("\n    at ");
+  };
+  return { [Symbol.dispose]: () => Object.assign(Error, { prepareStackTrace }) };
+}
+
 /** Runs a seed with workers that share a subscription under random faults, and then the checkers. */
-export function runWorkerSeed(options: WorkerSeedOptions): Promise<WorkerSeedResult> {
+export async function runWorkerSeed(options: WorkerSeedOptions): Promise<WorkerSeedResult> {
   const { seed, onLine, isQueue = runsQueue(seed), storage } = options;
-  return playSeed(options, {
+  using _ = withPlainStacks();
+  return await playSeed(options, {
     stream: "worker plan",
     drawPlan(random) {
       const drawn = isQueue ? drawQueuePlan(random, storage) : drawWorkerPlan(random);

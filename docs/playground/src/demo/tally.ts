@@ -1,5 +1,4 @@
 import type { Message } from "@pulsewire/client";
-import { LETTER } from "@pulsewire/protocol/letters";
 import type { Order } from "./contract.ts";
 
 /** The place of an entry in its topic. */
@@ -44,7 +43,7 @@ interface OpenOrder {
 const OPEN_ORDERS_MAX = 5000;
 
 /** The property in which a dead letter, and each copy of it, names the message that has failed first. */
-const ORIGIN = LETTER.originId;
+const ORIGIN = "ORIGIN_MESSAGE_ID";
 
 /** An order, its dead letter, or a copy of that letter. */
 export type OrderMessage = Pick<Message<Order>, "value" | "properties">;
