@@ -23,6 +23,9 @@ const TRIES_MAX = 5;
 const LOOK_MS = 50;
 const LOOKS_MAX = 200;
 
+/** What a group keeps of a job. The payloads of a whole group could fill the memory. */
+type Removal = Pick<Letter, "messageId" | "properties">;
+
 /** Removes a job, and resolves with whether it was found. Searches in the order in which a job passes the states. */
 export async function removeJob(queue: QueueAccess, failed: FailedJobs, id: ParsedJobId): Promise<boolean> {
   for (const state of ["waiting", "delayed"] as const) {
@@ -58,7 +61,7 @@ export async function removeJobs(
 ): Promise<void> {
   if (state === "failed") return void (await failed.dismiss(choice));
   const { stretches = await queue.stretchesOf(state), isWanted = () => true, signal, onDone } = choice;
-  const group: Letter<StoredJob>[] = [];
+  const group: Removal[] = [];
   let jobs = 0;
   const flush = async (): Promise<void> => {
     await removeGroup(queue, state, group.splice(0));
@@ -76,7 +79,7 @@ export async function removeJobs(
       await flush();
       requireAlone(job, state);
     }
-    group.push(job);
+    group.push({ messageId: job.messageId, properties: job.properties });
     jobs += jobsInEntry;
     if (group.length === GROUP_MAX) await flush();
   }
@@ -115,7 +118,7 @@ async function skipAll(queue: QueueAccess, state: JobState): Promise<void> {
 }
 
 /** Removes the entries of some jobs, and lets the schedules go on that wait for them. */
-async function removeGroup(queue: QueueAccess, state: JobState, jobs: readonly Letter<StoredJob>[]): Promise<void> {
+async function removeGroup(queue: QueueAccess, state: JobState, jobs: readonly Removal[]): Promise<void> {
   await removeEntries(
     queue,
     state,
