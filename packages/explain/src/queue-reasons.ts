@@ -59,7 +59,7 @@ export async function queueFinding(
   const client = clientOf(idle);
   return {
     reason: "NoPermits",
-    summary: `The worker ${client.name} asks for no jobs, and the broker has given it none that is unfinished.`,
+    summary: `The worker ${client.name} asks for no jobs, and holds none.`,
     remedy:
       "The worker may be paused, wait for the end of an outage, or not have called run. " +
       `After an unload, it may also still run earlier jobs. Read its log.${mayBePaused}`,
